@@ -29,31 +29,16 @@ class AdmissionTest {
     private static final Request.Auth ALICE = new Request.Auth(0, "digest", "alice:pw".getBytes(UTF_8));
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
-    private final List<DisconnectReason> closeReasons = new ArrayList<>();
 
     private TestClient connected(long to) {
-        TestClient client = new TestClient("c");
-        ensemble.onSendToClient = ensemble.onSendToClient.andThen(say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        });
-        ensemble.onCloseConnection = ensemble.onCloseConnection.andThen(closeConnection -> {
-            if (client.usesConnection(closeConnection.connection())) {
-                closeReasons.add(closeConnection.reason());
-                client.onConnectionLost();
-            }
-        });
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        TestClient client = ensemble.connectedClient("c", to);
         client.received.clear();
         return client;
     }
 
     private void start(AuthSettings settings) {
         ensemble.auth = settings;
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        ensemble.startServing();
     }
 
     private static AuthSettings requiring(Set<String> required, Scheme... schemes) {
@@ -61,7 +46,7 @@ class AdmissionTest {
     }
 
     private ServerMessage.Reply reply(TestClient client, int index) {
-        assertThat(ensemble.runUntil(() -> client.received.size() > index, 5)).isTrue();
+        ensemble.await(() -> client.received.size() > index, 5);
         return (ServerMessage.Reply) client.received.get(index);
     }
 
@@ -93,8 +78,8 @@ class AdmissionTest {
                     .containsExactly(ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
             assertThat(client.isConnected()).isFalse();
         }
-        assertThat(closeReasons).containsOnly(DisconnectReason.AUTH_MISSING);
-        assertThat(ensemble.server(1).running().status().zxid()).isNotEqualTo(Zxid.ZERO);
+        assertThat(ensemble.closeReasons).containsOnly(DisconnectReason.AUTH_MISSING);
+        assertThat(ensemble.status(1).zxid()).isNotEqualTo(Zxid.ZERO);
     }
 
     @Test
@@ -161,7 +146,7 @@ class AdmissionTest {
         assertThat(client.received)
                 .containsExactly(
                         new ServerMessage.Reply(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED, new Response.Token(null)));
-        assertThat(closeReasons).containsExactly(DisconnectReason.AUTH_FAILED);
+        assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.AUTH_FAILED);
         assertThat(ensemble.endedSaslExchanges).hasSize(1);
     }
 
@@ -202,7 +187,7 @@ class AdmissionTest {
         client.send(new Request.Auth(0, "ensemble", "red".getBytes(UTF_8)));
 
         assertThat(client.received).isEmpty();
-        assertThat(closeReasons).containsExactly(DisconnectReason.WRONG_ENSEMBLE);
+        assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.WRONG_ENSEMBLE);
     }
 
     // ---- a closed root
@@ -255,7 +240,7 @@ class AdmissionTest {
         assertThat(errorOf(owner, new Request.Delete("/secret", -1))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, create("/open", Acl.OPEN))).isEqualTo(ErrorCode.OK);
 
-        assertThat(ensemble.runUntil(() -> !other.received.isEmpty(), 5)).isTrue();
+        ensemble.await(() -> !other.received.isEmpty(), 5);
         assertThat(other.received)
                 .extracting(message -> ((ServerMessage.Notification) message).path())
                 .containsExactly("/open");
@@ -274,7 +259,7 @@ class AdmissionTest {
     }
 
     private Zxid lastZxid() {
-        return ensemble.server(3).running().status().zxid();
+        return ensemble.status(3).zxid();
     }
 
     private static final List<Request> FORBIDDEN_WRITES = List.of(
@@ -346,9 +331,9 @@ class AdmissionTest {
         for (int i = 0; i < 1000; i++) {
             client.send(new Request.Auth(0, "digest", ("user" + i + ":pw").getBytes(UTF_8)));
         }
-        assertThat(closeReasons).isEmpty();
+        assertThat(ensemble.closeReasons).isEmpty();
 
         client.send(new Request.Auth(0, "digest", ("x".repeat(600_000) + ":pw").getBytes(UTF_8)));
-        assertThat(closeReasons).containsExactly(DisconnectReason.AUTH_FAILED);
+        assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.AUTH_FAILED);
     }
 }

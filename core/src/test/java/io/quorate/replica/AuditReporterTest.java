@@ -12,17 +12,8 @@ final class AuditReporterTest {
 
     private TestClient begin(long server) {
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        TestClient client = new TestClient("c");
-        ensemble.onSendToClient = say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        };
-        client.connect(ensemble.server(server));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        return client;
+        ensemble.startServing();
+        return ensemble.connectedClient("c", server);
     }
 
     private List<String> audited() {

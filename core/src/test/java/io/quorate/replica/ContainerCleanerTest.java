@@ -18,16 +18,14 @@ class ContainerCleanerTest {
     private static final int ONE_SCAN = SCAN_INTERVAL_MILLIS + 200;
 
     private final TestEnsemble alone = new TestEnsemble(1, new Random(1));
-    private final TestClient client = new TestClient("c");
+    private final TestClient client = alone.client("c");
 
     private void serve(int maxPerMinute, long maxNeverUsedMillis) {
         alone.writes = new WriteSettings(true, false);
         alone.cleaner = new CleanerSettings(SCAN_INTERVAL_MILLIS, maxPerMinute, maxNeverUsedMillis);
-        alone.onSendToClient = say -> client.onMessage(say.message());
         alone.startAll();
-        assertThat(alone.runUntil(alone::allServe, 5)).isTrue();
-        client.connect(alone.server(1));
-        assertThat(alone.runUntil(client::isConnected, 5)).isTrue();
+        alone.await(alone::allServe, 5);
+        alone.connect(client, 1);
     }
 
     private void createTtl(String path, long ttlMillis) {
@@ -47,7 +45,7 @@ class ContainerCleanerTest {
 
     private void delete(String path) {
         client.send(new Request.Delete(path, -1));
-        assertThat(alone.runUntil(() -> !exists(path), 1)).isTrue();
+        alone.await(() -> !exists(path), 1);
     }
 
     private void awaitExists(String path) {
@@ -55,7 +53,7 @@ class ContainerCleanerTest {
     }
 
     private boolean exists(String path) {
-        return alone.server(1).running().tree().find(path) != null;
+        return alone.tree(1).find(path) != null;
     }
 
     /// Advances time while the client keeps its session alive.
@@ -142,7 +140,7 @@ class ContainerCleanerTest {
         createTtl("/first", 1);
         createTtl("/second", 200);
         pass(SCAN_INTERVAL_MILLIS);
-        assertThat(alone.runUntil(() -> !exists("/first"), 2)).isTrue();
+        alone.await(() -> !exists("/first"), 2);
         client.send(new Request.SetData("/second", new byte[] {1}, -1));
         pass(2 * ONE_SCAN);
         assertThat(exists("/second")).isFalse();

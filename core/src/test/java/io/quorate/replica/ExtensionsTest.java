@@ -11,6 +11,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -22,46 +23,14 @@ class ExtensionsTest {
     private static final Request FLAGS = new Request.Watchable(OpCode.GET_DATA, "/keeper/feature_flags", false);
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(11));
-    private boolean disconnected;
 
     private void started(long... with) {
         for (long id = 1; id <= 3; id++) {
             long server = id;
-            ensemble.writes =
-                    java.util.Arrays.stream(with).anyMatch(one -> one == server) ? WITH : WriteSettings.DEFAULT;
+            ensemble.writes = LongStream.of(with).anyMatch(one -> one == server) ? WITH : WriteSettings.DEFAULT;
             ensemble.start(id);
         }
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-    }
-
-    private TestClient connected(long to) {
-        TestClient client = new TestClient("c");
-        disconnected = false;
-        ensemble.onSendToClient = say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        };
-        ensemble.onCloseConnection =
-                closeConnection -> disconnected |= client.usesConnection(closeConnection.connection());
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        return client;
-    }
-
-    private ServerMessage.Reply ask(TestClient client, Request request) {
-        int xid = client.send(request);
-        assertThat(ensemble.runUntil(() -> reply(client, xid) != null, 5)).isTrue();
-        return java.util.Objects.requireNonNull(reply(client, xid));
-    }
-
-    private static ServerMessage.@Nullable Reply reply(TestClient client, int xid) {
-        for (ServerMessage message : client.received) {
-            if (message instanceof ServerMessage.Reply reply && reply.xid() == xid) {
-                return reply;
-            }
-        }
-        return null;
+        ensemble.awaitAllServing();
     }
 
     private static Request create(String path) {
@@ -73,25 +42,20 @@ class ExtensionsTest {
     }
 
     private byte @Nullable [] flags(TestClient client) {
-        return ((Response.Data) ask(client, FLAGS).body()).data();
+        return ((Response.Data) ensemble.call(client, FLAGS).body()).data();
     }
 
     @Test
     void allServersAcceptExtensionsIfAllEnableThem() {
         started(1, 2, 3);
         for (long server = 1; server <= 3; server++) {
-            TestClient client = connected(server);
-            assertThat(ask(client, create("/t")).body()).isEqualTo(new Response.Path("/t"));
-            assertThat(ask(client, create("/t/a")).body()).isEqualTo(new Response.Path("/t/a"));
-            assertThat(ask(client, create("/t/a")).body()).isEqualTo(new Response.Path("/t/a"));
-            Response answer = ask(
-                            client,
-                            multi(
-                                    new Request.CheckNotExists("/u", -1),
-                                    REMOVE,
-                                    create("/t"),
-                                    new Request.TryRemove("/t", 0)))
-                    .body();
+            TestClient client = ensemble.connectedClient("c", server);
+            assertThat(ensemble.call(client, create("/t")).body()).isEqualTo(new Response.Path("/t"));
+            assertThat(ensemble.call(client, create("/t/a")).body()).isEqualTo(new Response.Path("/t/a"));
+            assertThat(ensemble.call(client, create("/t/a")).body()).isEqualTo(new Response.Path("/t/a"));
+            Request multi =
+                    multi(new Request.CheckNotExists("/u", -1), REMOVE, create("/t"), new Request.TryRemove("/t", 0));
+            Response answer = ensemble.call(client, multi).body();
             assertThat(((Response.Multi) answer).results())
                     .extracting(Response.Result::op)
                     .containsExactly(
@@ -99,12 +63,12 @@ class ExtensionsTest {
                             OpCode.REMOVE_RECURSIVE,
                             OpCode.CREATE_IF_NOT_EXISTS,
                             OpCode.TRY_REMOVE);
-            assertThat(ask(client, LIST).body())
+            assertThat(ensemble.call(client, LIST).body())
                     .isInstanceOfSatisfying(
                             Response.NamesAndStat.class,
                             list -> assertThat(list.names()).containsExactly("zookeeper"));
             assertThat(flags(client)).containsExactly(0b1111_1111, 0b1111_0110);
-            assertThat(disconnected).isFalse();
+            assertThat(client.isConnected()).isTrue();
         }
     }
 
@@ -112,36 +76,38 @@ class ExtensionsTest {
     void disabledExtensionsAreUnknownOpcodes() {
         started(3);
         for (Request request : List.of(REMOVE, LIST, create("/t"), new Request.Malformed(OpCode.TRY_REMOVE, "short"))) {
-            TestClient client = connected(1);
-            assertThat(ask(client, request).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
-            assertThat(disconnected).isTrue();
+            TestClient client = ensemble.connectedClient("c", 1);
+            assertThat(ensemble.call(client, request).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
+            assertThat(client.isConnected()).isFalse();
         }
-        TestClient client = connected(1);
-        assertThat(ask(client, multi(REMOVE)).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(ask(client, FLAGS).error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(disconnected).isFalse();
+        TestClient client = ensemble.connectedClient("c", 1);
+        assertThat(ensemble.call(client, multi(REMOVE)).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        assertThat(ensemble.call(client, FLAGS).error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(client.isConnected()).isTrue();
     }
 
     /// Such a leader might run ZooKeeper, which would never reply.
     @Test
     void leaderWithoutExtensionsLeavesOnlyExtensionReads() {
         started(1, 2);
-        TestClient client = connected(1);
+        TestClient client = ensemble.connectedClient("c", 1);
         assertThat(flags(client)).containsExactly(0b1100_0101, 0b1011_0110);
-        assertThat(ask(client, LIST).error()).isEqualTo(ErrorCode.OK);
-        assertThat(ask(client, new Request.CheckNotExists("/a", -1)).error()).isEqualTo(ErrorCode.OK);
-        assertThat(ask(client, multi(new Request.CheckNotExists("/a", -1))).error())
+        assertThat(ensemble.call(client, LIST).error()).isEqualTo(ErrorCode.OK);
+        assertThat(ensemble.call(client, new Request.CheckNotExists("/a", -1)).error())
+                .isEqualTo(ErrorCode.OK);
+        assertThat(ensemble.call(client, multi(new Request.CheckNotExists("/a", -1)))
+                        .error())
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(disconnected).isFalse();
-        assertThat(ask(client, REMOVE).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
-        assertThat(disconnected).isTrue();
+        assertThat(client.isConnected()).isTrue();
+        assertThat(ensemble.call(client, REMOVE).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
+        assertThat(client.isConnected()).isFalse();
     }
 
     /// ZooKeeper and ClickHouse Keeper encode a failed part of a multi-read differently.
     @Test
     void readingTheFeatureFlagsSwitchesTheMultiReadFormat() {
         started(1, 2, 3);
-        TestClient client = connected(2);
+        TestClient client = ensemble.connectedClient("c", 2);
         Request missing = new Request.Watchable(OpCode.GET_DATA, "/missing", true);
         Request reads = new Request.Multi(OpCode.MULTI_READ, List.of(missing));
         Request more = new Request.Multi(
@@ -150,24 +116,24 @@ class ExtensionsTest {
                         LIST,
                         new Request.Watchable(OpCode.EXISTS, "/t", true),
                         new Request.Watchable(OpCode.GET_CHILDREN2, "/", false)));
-        assertThat(ask(client, reads).body())
+        assertThat(ensemble.call(client, reads).body())
                 .isEqualTo(new Response.Multi(List.of(Response.Result.failed(ErrorCode.NO_NODE))));
-        assertThat(ask(client, more).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(ask(client, new Request.Watchable(OpCode.EXISTS, "/keeper/feature_flags", false))
+        assertThat(ensemble.call(client, more).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        assertThat(ensemble.call(client, new Request.Watchable(OpCode.EXISTS, "/keeper/feature_flags", false))
                         .error())
                 .isEqualTo(ErrorCode.OK);
-        assertThat(ask(client, more).error())
+        assertThat(ensemble.call(client, more).error())
                 .as("the flags have not been read yet")
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
 
         assertThat(flags(client)).isNotNull();
-        assertThat(ask(client, reads).body())
+        assertThat(ensemble.call(client, reads).body())
                 .isEqualTo(new Response.MultiRead(
                         List.of(new Response.Result(OpCode.GET_DATA, ErrorCode.NO_NODE, new Response.Empty()))));
-        assertThat(((Response.MultiRead) ask(client, more).body()).results())
+        assertThat(((Response.MultiRead) ensemble.call(client, more).body()).results())
                 .extracting(Response.Result::error)
                 .containsExactly(ErrorCode.OK, ErrorCode.NO_NODE, ErrorCode.OK);
-        assertThat(ask(client, create("/t")).error()).isEqualTo(ErrorCode.OK);
+        assertThat(ensemble.call(client, create("/t")).error()).isEqualTo(ErrorCode.OK);
         assertThat(client.received)
                 .as("the watch set by a part of the multi-read")
                 .filteredOn(ServerMessage.Notification.class::isInstance)
@@ -177,18 +143,15 @@ class ExtensionsTest {
     @Test
     void featureFlagsFollowTheCurrentLeader() {
         started(1, 2);
-        assertThat(flags(connected(1))).containsExactly(0b1100_0101, 0b1011_0110);
+        assertThat(flags(ensemble.connectedClient("c", 1))).containsExactly(0b1100_0101, 0b1011_0110);
         ensemble.crash(3);
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.leader() != null
-                                && ensemble.server(1).running().status().serving(),
-                        20))
-                .isTrue();
-        assertThat(flags(connected(1))).containsExactly(0b1111_1111, 0b1111_0110);
+        ensemble.await(() -> ensemble.leader() != null && ensemble.status(1).serving(), 20);
+        assertThat(flags(ensemble.connectedClient("c", 1))).containsExactly(0b1111_1111, 0b1111_0110);
         // Server 3 restarts with extensions enabled.
         ensemble.writes = WITH;
         ensemble.start(3);
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        assertThat(ask(connected(3), REMOVE).error()).isEqualTo(ErrorCode.OK);
+        ensemble.awaitAllServing();
+        assertThat(ensemble.call(ensemble.connectedClient("c", 3), REMOVE).error())
+                .isEqualTo(ErrorCode.OK);
     }
 }

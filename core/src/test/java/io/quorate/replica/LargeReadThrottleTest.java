@@ -7,7 +7,6 @@ import io.quorate.operation.ReadSettings;
 import io.quorate.operation.ResponseMemory;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,9 +19,8 @@ final class LargeReadThrottleTest {
             new Request.Multi(OpCode.MULTI_READ, List.of(new Request.Watchable(OpCode.GET_CHILDREN, "/", false)));
 
     private final TestEnsemble ensemble = new TestEnsemble(1, new Random(5));
-    private final TestClient client = new TestClient("c");
-    private final TestClient other = new TestClient("o");
-    private final List<Integer> answered = new ArrayList<>();
+    private final TestClient client = ensemble.client("c");
+    private final TestClient other = ensemble.client("o");
     private boolean memoryAvailable = true;
 
     @BeforeEach
@@ -40,18 +38,9 @@ final class LargeReadThrottleTest {
         };
         ReadSettings reads = new ReadSettings(0, Long.MAX_VALUE, 1024, memory);
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.NOTHING, reads);
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        ensemble.onSendToClient = say -> {
-            (client.usesConnection(say.connection()) ? client : other).onMessage(say.message());
-            if (client.usesConnection(say.connection()) && say.message() instanceof ServerMessage.Reply reply) {
-                answered.add(reply.xid());
-            }
-        };
-        client.connect(ensemble.server(1));
-        other.connect(ensemble.server(1));
-        assertThat(ensemble.runUntil(() -> client.isConnected() && other.isConnected(), 5))
-                .isTrue();
+        ensemble.startServing();
+        ensemble.connect(client, 1);
+        ensemble.connect(other, 1);
     }
 
     @Test
@@ -62,11 +51,13 @@ final class LargeReadThrottleTest {
         int after = client.send(LISTING);
         client.ping();
         ensemble.run(100);
-        assertThat(answered).containsExactly(-2);
+        assertThat(client.replies()).extracting(ServerMessage.Reply::xid).containsExactly(-2);
 
         memoryAvailable = true;
         ensemble.run(100);
-        assertThat(answered).containsExactly(-2, listing, listing + 1, after);
+        assertThat(client.replies())
+                .extracting(ServerMessage.Reply::xid)
+                .containsExactly(-2, listing, listing + 1, after);
         assertThat(client.inFlight()).isZero();
     }
 
@@ -78,7 +69,7 @@ final class LargeReadThrottleTest {
         other.create("/b", 0);
         ensemble.run(100);
         assertThat(other.inFlight()).isZero();
-        assertThat(answered).isEmpty();
+        assertThat(client.replies()).isEmpty();
     }
 
     @Test
@@ -90,6 +81,6 @@ final class LargeReadThrottleTest {
         ensemble.run(10);
         memoryAvailable = true;
         ensemble.run(100);
-        assertThat(answered).isEmpty();
+        assertThat(client.replies()).isEmpty();
     }
 }

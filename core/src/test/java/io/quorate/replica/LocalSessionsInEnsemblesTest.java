@@ -30,30 +30,12 @@ class LocalSessionsInEnsemblesTest {
 
     private void begin(NewSessions kind) {
         ensemble.service = new ServiceSettings(true, false, 0, kind, false);
-        ensemble.startAll();
-        settle();
-    }
-
-    private void settle() {
-        assertThat(ensemble.runUntil(ensemble::allServe, 20))
-                .as("all serve:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
-    }
-
-    private TestClient connected(String name, long to) {
-        TestClient client = ensemble.client(name);
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        return client;
+        ensemble.startServing();
     }
 
     private ErrorCode answer(TestClient client, int xid) {
         ensemble.run(300);
-        return client.received.stream()
-                .filter(message -> message instanceof ServerMessage.Reply reply && reply.xid() == xid)
-                .map(message -> ((ServerMessage.Reply) message).error())
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no answer to " + xid));
+        return client.replyTo(xid).orElseThrow().error();
     }
 
     private ErrorCode created(TestClient client, String path, int flags) {
@@ -64,26 +46,22 @@ class LocalSessionsInEnsemblesTest {
         return new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), flags, 0);
     }
 
-    private Status status(long server) {
-        return ensemble.server(server).running().status();
-    }
-
     private long sessions() {
         ensemble.run(300);
-        assertThat(status(FOLLOWER).counts().sessions())
-                .isEqualTo(status(LEADER).counts().sessions());
-        return status(FOLLOWER).counts().sessions();
+        assertThat(ensemble.status(FOLLOWER).counts().sessions())
+                .isEqualTo(ensemble.status(LEADER).counts().sessions());
+        return ensemble.status(FOLLOWER).counts().sessions();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
     void localSessionCreatesNoTxn(long server) {
         begin(NewSessions.LOCAL);
-        TestClient client = connected("c", server);
+        TestClient client = ensemble.connectedClient("c", server);
 
-        assertThat(status(server).counts().localSessions()).isOne();
+        assertThat(ensemble.status(server).counts().localSessions()).isOne();
         assertThat(sessions()).isZero();
-        assertThat(status(LEADER).zxid()).isEqualTo(Zxid.ZERO);
+        assertThat(ensemble.status(LEADER).zxid()).isEqualTo(Zxid.ZERO);
         assertThat(created(client, "/a", 0)).isEqualTo(ErrorCode.OK);
     }
 
@@ -91,27 +69,27 @@ class LocalSessionsInEnsemblesTest {
     @ValueSource(longs = {FOLLOWER, LEADER})
     void localSessionCannotOwnEphemerals(long server) {
         begin(NewSessions.LOCAL);
-        TestClient client = connected("c", server);
+        TestClient client = ensemble.connectedClient("c", server);
 
         assertThat(created(client, "/e", 1)).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
         assertThat(created(client, "/p", 0)).isEqualTo(ErrorCode.OK);
         assertThat(sessions()).isZero();
-        assertThat(status(LEADER).counts().ephemerals()).isZero();
+        assertThat(ensemble.status(LEADER).counts().ephemerals()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
     void sessionIsUpgradedBeforeItsFirstEphemeral(long server) {
         begin(NewSessions.UPGRADABLE);
-        TestClient client = connected("c", server);
+        TestClient client = ensemble.connectedClient("c", server);
         assertThat(created(client, "/p", 0)).isEqualTo(ErrorCode.OK);
         assertThat(sessions()).isZero();
 
         assertThat(created(client, "/e", 1)).isEqualTo(ErrorCode.OK);
         assertThat(sessions()).isOne();
-        assertThat(status(server).counts().localSessions()).isZero();
+        assertThat(ensemble.status(server).counts().localSessions()).isZero();
         assertThat(created(client, "/e2", 3)).isEqualTo(ErrorCode.OK);
-        assertThat(status(LEADER).zxid().counter())
+        assertThat(ensemble.status(LEADER).zxid().counter())
                 .as("one txn for the session")
                 .isEqualTo(4);
 
@@ -126,13 +104,13 @@ class LocalSessionsInEnsemblesTest {
     void ephemeralAnywhereInAMultiUpgradesTheSession() {
         begin(NewSessions.UPGRADABLE);
         for (int position = 0; position < 3; position++) {
-            TestClient client = connected("c" + position, FOLLOWER);
+            TestClient client = ensemble.connectedClient("c" + position, FOLLOWER);
             List<Request> parts = new ArrayList<>(
                     List.of(creation("/a" + position, 0), creation("/b" + position, 0), creation("/c" + position, 0)));
             parts.set(position, creation("/e" + position, 1));
             assertThat(answer(client, client.send(new Request.Multi(OpCode.MULTI, List.copyOf(parts)))))
                     .isEqualTo(ErrorCode.OK);
-            Tree tree = ensemble.server(OTHER).running().tree();
+            Tree tree = ensemble.tree(OTHER);
             assertThat(tree.sessions().get(client.session)).isEqualTo(1000);
             assertThat(tree.ephemeralsOf(client.session).keys()).containsExactly("/e" + position);
         }
@@ -142,7 +120,7 @@ class LocalSessionsInEnsemblesTest {
     @ValueSource(longs = {FOLLOWER, LEADER})
     void closingALocalSessionCreatesNoTxn(long server) {
         begin(NewSessions.LOCAL);
-        TestClient client = connected("c", server);
+        TestClient client = ensemble.connectedClient("c", server);
         int write = client.send(creation("/a", 0));
         int close = client.send(new Request.Bare(OpCode.CLOSE_SESSION));
         int late = client.send(creation("/late", 0));
@@ -153,34 +131,34 @@ class LocalSessionsInEnsemblesTest {
                 .as("no reply to xid %d", late)
                 .isEqualTo(close);
         assertThat(client.isConnected()).isFalse();
-        assertThat(status(server).counts().localSessions()).isZero();
-        assertThat(status(LEADER).zxid().counter()).isOne();
+        assertThat(ensemble.status(server).counts().localSessions()).isZero();
+        assertThat(ensemble.status(LEADER).zxid().counter()).isOne();
     }
 
     @Test
     void anUpgradedSessionIsClosedAsAnyOther() {
         begin(NewSessions.UPGRADABLE);
-        TestClient client = connected("c", FOLLOWER);
+        TestClient client = ensemble.connectedClient("c", FOLLOWER);
         client.send(creation("/e", 1));
         int close = client.send(new Request.Bare(OpCode.CLOSE_SESSION));
 
         assertThat(answer(client, close)).isEqualTo(ErrorCode.OK);
         assertThat(sessions()).isZero();
-        assertThat(status(OTHER).counts().ephemerals()).isZero();
+        assertThat(ensemble.status(OTHER).counts().ephemerals()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
     void localSessionExpiresOnItsServer(long server) {
         begin(NewSessions.LOCAL);
-        TestClient client = connected("c", server);
+        TestClient client = ensemble.connectedClient("c", server);
         ensemble.run(700);
         client.ping();
         ensemble.run(700);
         assertThat(client.isConnected()).as("the ping kept the session alive").isTrue();
         ensemble.run(2000);
         assertThat(client.isConnected()).isFalse();
-        assertThat(status(server).counts().localSessions()).isZero();
+        assertThat(ensemble.status(server).counts().localSessions()).isZero();
         client.connect(ensemble.server(server));
         ensemble.run(300);
         assertThat(client.expired).isOne();
@@ -189,7 +167,7 @@ class LocalSessionsInEnsemblesTest {
     @Test
     void localSessionResumesOnlyOnItsServer() {
         begin(NewSessions.LOCAL);
-        TestClient client = connected("c", FOLLOWER);
+        TestClient client = ensemble.connectedClient("c", FOLLOWER);
         SessionId session = client.session;
         for (long elsewhere : new long[] {OTHER, LEADER}) {
             TestClient moved = ensemble.client("moved to " + elsewhere);
@@ -211,20 +189,19 @@ class LocalSessionsInEnsemblesTest {
     @Test
     void localSessionSurvivesALeaderChangeButNotARestart() {
         begin(NewSessions.LOCAL);
-        TestClient client = connected("c", FOLLOWER);
+        TestClient client = ensemble.connectedClient("c", FOLLOWER);
         SessionId session = client.session;
         ensemble.crash(LEADER);
         ensemble.start(LEADER);
-        assertThat(ensemble.runUntil(() -> !client.isConnected(), 20)).isTrue();
-        settle();
+        ensemble.await(() -> !client.isConnected(), 20);
+        ensemble.awaitAllServing();
         client.connect(ensemble.server(FOLLOWER));
         ensemble.run(100);
         assertThat(client.session).isEqualTo(session);
 
         ensemble.crash(FOLLOWER);
-        client.onConnectionLost();
         ensemble.start(FOLLOWER);
-        settle();
+        ensemble.awaitAllServing();
         client.connect(ensemble.server(FOLLOWER));
         ensemble.run(100);
         assertThat(client.expired).isOne();
@@ -234,7 +211,7 @@ class LocalSessionsInEnsemblesTest {
     @Test
     void writesOfAClosedUpgradedSessionAreRejected() {
         begin(NewSessions.UPGRADABLE);
-        TestClient client = connected("c", FOLLOWER);
+        TestClient client = ensemble.connectedClient("c", FOLLOWER);
         assertThat(created(client, "/e", 1)).isEqualTo(ErrorCode.OK);
         GlobalSessions.Origin there = new GlobalSessions.Origin(ensemble.server(FOLLOWER).id, 5);
         TestEnsemble.Server leader = ensemble.server(LEADER);

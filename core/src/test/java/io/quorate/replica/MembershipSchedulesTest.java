@@ -13,14 +13,12 @@ import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
-import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.Member.Role;
-import java.util.ArrayList;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +58,6 @@ class MembershipSchedulesTest {
         private final Map<String, Integer> seen;
         private final Random random;
         private final TestEnsemble ensemble;
-        private final List<TestClient> clients = new ArrayList<>();
         private final Map<Long, String> configurations = new TreeMap<>();
         private final Map<Long, Tree> bases = new TreeMap<>();
         private final Map<String, EnsembleConfig> texts = new TreeMap<>();
@@ -78,14 +75,8 @@ class MembershipSchedulesTest {
             ensemble.snapCount = 20 + random.nextInt(100);
             newest = ensemble.config;
             for (int i = 0; i < 3; i++) {
-                clients.add(new TestClient("c" + i));
+                ensemble.client("c" + i);
             }
-            ensemble.onSendToClient = say -> clients.stream()
-                    .filter(client -> client.usesConnection(say.connection()))
-                    .forEach(client -> client.onMessage(say.message()));
-            ensemble.onCloseConnection = closeConnection -> clients.stream()
-                    .filter(client -> client.usesConnection(closeConnection.connection()))
-                    .forEach(TestClient::onConnectionLost);
         }
 
         void run() {
@@ -96,25 +87,21 @@ class MembershipSchedulesTest {
                 act();
             }
             ensemble.heal();
-            ensemble.servers.forEach((id, server) -> {
-                if (server.replica == null) {
-                    ensemble.start(id);
-                }
-            });
+            ensemble.startCrashedServers();
             assertThat(ensemble.runUntil(this::converged, 200))
-                    .as("seed %d converges:\n%s", seed, tail())
+                    .as("seed %d converges:\n%s", seed, ensemble.traceTail())
                     .isTrue();
-            checkFinalState();
+            FinalState.check(ensemble, members(), seed);
             count();
         }
 
         private void act() {
-            TestClient client = clients.get(random.nextInt(clients.size()));
+            TestClient client = ensemble.clients.get(random.nextInt(ensemble.clients.size()));
             long randomId = 1L + random.nextInt(POOL);
             TestEnsemble.Server server = ensemble.servers.get(randomId);
             int roll = random.nextInt(1000);
             if (roll < 1 && server != null) {
-                crash(randomId);
+                ensemble.crash(randomId);
             } else if (roll < 5 && server != null && server.replica == null) {
                 ensemble.start(randomId);
             } else if (roll < 6 && server != null) {
@@ -122,7 +109,9 @@ class MembershipSchedulesTest {
             } else if (roll < 12) {
                 ensemble.heal();
             } else if (roll < 15 && server == null) {
-                ensemble.start(randomId, withRole(randomId, random.nextBoolean() ? Role.OBSERVER : Role.PARTICIPANT));
+                ensemble.start(
+                        randomId,
+                        TestConfigs.with(newest, randomId, random.nextBoolean() ? Role.OBSERVER : Role.PARTICIPANT));
             } else if (roll < 100 && server != null) {
                 if (!client.isConnected()) {
                     client.connect(server);
@@ -144,24 +133,14 @@ class MembershipSchedulesTest {
             }
             boolean joins = newest.isVoter(server) || newest.voters() < MAX_VOTERS;
             Role role = joins && roll < 3 ? Role.PARTICIPANT : Role.OBSERVER;
-            String line = "server." + id + "=" + TestEnsemble.member(id, role).specification();
+            String line = TestConfigs.serverLine(id, role);
             return random.nextInt(4) == 0
                     ? new Request.Reconfig(
-                            null, null, withRole(id, role).lines().strip(), -1)
+                            null,
+                            null,
+                            TestConfigs.with(newest, id, role).lines().strip(),
+                            -1)
                     : new Request.Reconfig(line, null, null, -1);
-        }
-
-        private EnsembleConfig withRole(long id, Role role) {
-            SortedMap<ServerId, Member> members = new TreeMap<>(newest.members());
-            members.put(new ServerId(id), TestEnsemble.member(id, role));
-            return new EnsembleConfig(members, 0);
-        }
-
-        private void crash(long id) {
-            ensemble.crash(id);
-            clients.stream()
-                    .filter(TestClient::isConnected)
-                    .forEach(client -> client.onServerCrash(ensemble.server(id)));
         }
 
         /// A server that installs a snapshot must have saved the snapshot's configuration first.
@@ -229,16 +208,7 @@ class MembershipSchedulesTest {
             return ensemble.leader() != null
                     && newest.isVoter(ensemble.leader().id)
                     && members().stream().allMatch(this::isSynchronized)
-                    && members().stream()
-                                    .map(server -> server.disk.last())
-                                    .distinct()
-                                    .count()
-                            == 1
-                    && members().stream()
-                                    .map(server -> server.running().status().zxid())
-                                    .distinct()
-                                    .count()
-                            == 1;
+                    && FinalState.hasConverged(members());
         }
 
         private boolean isSynchronized(TestEnsemble.Server server) {
@@ -248,23 +218,8 @@ class MembershipSchedulesTest {
                     && parsed(replica.status().configText()).version() == newest.version();
         }
 
-        private void checkFinalState() {
-            Tree tree = members().getFirst().disk.recover().tree();
-            for (TestClient client : clients) {
-                for (String path : client.acknowledged) {
-                    assertThat(tree.find(path))
-                            .as("seed %d: %s\n%s", seed, path, tail())
-                            .isNotNull();
-                }
-            }
-            members()
-                    .forEach(server -> assertThat(server.disk.recover().tree().digest())
-                            .as("seed %d: digest of %s", seed, server.id)
-                            .isEqualTo(tree.digest()));
-        }
-
         private void count() {
-            clients.forEach(client -> seen.merge("acknowledged", client.acknowledged.size(), Integer::sum));
+            ensemble.clients.forEach(client -> seen.merge("acknowledged", client.acknowledged.size(), Integer::sum));
             seen.merge("configurations", configurations.size(), Integer::sum);
             ensemble.trace.forEach(line -> {
                 if (line.contains("hands over")) {
@@ -275,11 +230,6 @@ class MembershipSchedulesTest {
                     .anyMatch(server ->
                             server.replica != null && server.running().status().state() == ServerState.OBSERVING);
             seen.merge("observed", observed ? 1 : 0, Integer::sum);
-        }
-
-        private String tail() {
-            return String.join(
-                    "\n", ensemble.trace.subList(Math.max(0, ensemble.trace.size() - 80), ensemble.trace.size()));
         }
     }
 }

@@ -18,7 +18,7 @@ class MissedTxnsTest {
     private static final int MISSED = 40;
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
-    private final TestClient client = new TestClient("c");
+    private final TestClient client = ensemble.client("c");
     private final List<Effect.SendLog> rounds = new ArrayList<>();
     private long away;
 
@@ -30,29 +30,19 @@ class MissedTxnsTest {
         ensemble.recentTxns = 2;
         ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(false, 10, 100, 1, logFactor));
         ensemble.onSendLog = rounds::add;
-        ensemble.onSendToClient = say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        };
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
-        client.connect(leader);
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        ensemble.startServing();
+        long leader = ensemble.leaderId();
+        ensemble.connect(client, leader);
         write(3);
-        away = leader.id.value() == 1 ? 2 : 1;
+        away = leader == 1 ? 2 : 1;
         ensemble.crash(away);
         write(MISSED);
     }
 
     private void write(int count) {
         int before = client.acknowledged.size();
-        for (int i = 0; i < count; i++) {
-            client.create();
-        }
-        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == before + count, 20))
-                .isTrue();
+        client.createMany(count);
+        ensemble.await(() -> client.acknowledged.size() == before + count, 20);
     }
 
     @Test
@@ -68,9 +58,7 @@ class MissedTxnsTest {
         ensemble.logTransfersComplete =
                 () -> rounds.size() > 3 || client.acknowledged.size() >= 3 + MISSED + 5 * rounds.size();
         ensemble.start(away);
-        for (int i = 0; i < 15; i++) {
-            client.create();
-        }
+        client.createMany(15);
         restartAndCatchUp();
         assertThat(rounds).hasSizeGreaterThan(1);
         for (int i = 1; i < rounds.size(); i++) {
@@ -86,9 +74,7 @@ class MissedTxnsTest {
                 server.disk.submit(new Effect.TakeSnapshot(server.running().tree()));
             }
         });
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.servers.values().stream().allMatch(server -> server.disk.isIdle()), 5))
-                .isTrue();
+        ensemble.await(() -> ensemble.servers.values().stream().allMatch(server -> server.disk.isIdle()), 5);
         restartAndCatchUp();
         assertThat(rounds).isEmpty();
         assertThat(syncDescription()).isEqualTo("snap because the log begins later");
@@ -130,7 +116,7 @@ class MissedTxnsTest {
         crashFollowerAndWrite(0.01);
         restartAndCatchUp();
         connectBackup();
-        assertThat(ensemble.runUntil(() -> !rounds.isEmpty(), 5)).isTrue();
+        ensemble.await(() -> !rounds.isEmpty(), 5);
         assertThat(rounds.getFirst().from()).isEqualTo(Zxid.of(1, 2));
     }
 
@@ -155,7 +141,7 @@ class MissedTxnsTest {
         assertThat(ensemble.runUntil(() -> false, 1)).isFalse();
         connectBackup();
         away = Learner.FIRST_BACKUP_ID;
-        assertThat(ensemble.runUntil(() -> syncDescription().equals("snap"), 5)).isTrue();
+        ensemble.await(() -> syncDescription().equals("snap"), 5);
         assertThat(rounds).hasSize(1);
     }
 
@@ -169,19 +155,13 @@ class MissedTxnsTest {
     }
 
     private void restartAndCatchUp() {
-        if (ensemble.server(away).replica == null) {
-            ensemble.start(away);
-        }
-        assertThat(ensemble.runUntil(ensemble::allServe, 60))
-                .as(String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.startCrashedServers();
+        ensemble.await(ensemble::allServe, 60);
         write(1);
-        assertThat(ensemble.runUntil(() -> zxid(1).equals(zxid(2)) && zxid(2).equals(zxid(3)), 5))
-                .isTrue();
-    }
-
-    private Zxid zxid(long id) {
-        return ensemble.server(id).running().tree().zxid();
+        ensemble.await(
+                () -> TestEnsemble.agree(
+                        ensemble.servers.keySet(), id -> ensemble.tree(id).zxid()),
+                5);
     }
 
     /// The leader's description of the follower's last synchronization.

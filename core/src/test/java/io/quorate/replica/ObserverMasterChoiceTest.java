@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ServerId;
 import io.quorate.replica.state.ObserverMasterChoice;
 import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ObserverMasterChoiceTest {
     /// The masters that an observer tries, in order, if the last server leads.
     private static List<ServerId> attempts(int servers, int count) {
-        EnsembleConfig config = new TestEnsemble(servers, new Random(1)).config;
+        EnsembleConfig config = TestConfigs.participants(servers);
         var masters = new ObserverMasterChoice(new SplittableRandom(1));
         var attempts = new ArrayList<ServerId>();
         for (int i = 0; i < count; i++) {

@@ -1,5 +1,7 @@
 package io.quorate.replica;
 
+import static io.quorate.zab.quorum.TestConfigs.participants;
+import static io.quorate.zab.quorum.TestConfigs.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
@@ -8,127 +10,105 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.zab.quorum.ConfigLines;
-import io.quorate.zab.quorum.MalformedConfigException;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.Member.Role;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Ensembles in which observers connect to followers.
 class ObserverMastersTest {
-    private static final String LINES = """
-            server.1=h1:2881:3881
-            server.2=h2:2881:3881
-            server.3=h3:2881:3881
-            server.4=h4:2881:3881:observer
-            server.5=h5:2881:3881:observer
-            """;
+    private static final EnsembleConfig THREE_VOTERS = TestConfigs.withObservers(3, 2);
+    private static final EnsembleConfig TWO_VOTERS = with(with(participants(2), 4, Role.OBSERVER), 5, Role.OBSERVER);
 
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
     @Test
-    void observersConnectToFollowersNotToTheLeader() throws MalformedConfigException {
+    void observersConnectToFollowersNotToTheLeader() {
         for (int seed = 0; seed < 20; seed++) {
-            begin(LINES, seed);
-            assertThat(masterOf(4)).isNotEqualTo(leader());
-            assertThat(masterOf(5)).isNotEqualTo(leader());
-            assertThat(ensemble.server(4).running().status().state()).isEqualTo(ServerState.OBSERVING);
-            assertThat(ensemble.server(leader()).running().status().learners().observers())
+            begin(THREE_VOTERS, seed);
+            assertThat(masterOf(4)).isNotEqualTo(ensemble.leaderId());
+            assertThat(masterOf(5)).isNotEqualTo(ensemble.leaderId());
+            assertThat(ensemble.status(4).state()).isEqualTo(ServerState.OBSERVING);
+            assertThat(ensemble.status(ensemble.leaderId()).learners().observers())
                     .isZero();
-            assertThat(ensemble.server(masterOf(4))
-                            .running()
-                            .status()
-                            .learners()
-                            .observers())
-                    .isPositive();
+            assertThat(ensemble.status(masterOf(4)).learners().observers()).isPositive();
         }
     }
 
     @Test
-    void writesThroughAnObserverReachAllServers() throws MalformedConfigException {
-        begin(LINES, 1);
-        TestClient client = connected("c", 4);
-        for (int i = 0; i < 20; i++) {
-            client.create();
-        }
-        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 20, 5)).isTrue();
-        assertThat(ensemble.runUntil(this::haveSameState, 5)).isTrue();
+    void writesThroughAnObserverReachAllServers() {
+        begin(THREE_VOTERS, 1);
+        TestClient client = ensemble.connectedClient("c", 4);
+        client.createMany(20);
+        ensemble.await(() -> client.acknowledged.size() == 20, 5);
+        ensemble.await(this::haveSameState, 5);
     }
 
     @Test
-    void restartedObserverCatchesUp() throws MalformedConfigException {
+    void restartedObserverCatchesUp() {
         for (int recent : new int[] {1, 500}) {
-            begin(LINES, recent, recent);
+            begin(THREE_VOTERS, recent, recent);
             ensemble.crash(4);
-            TestClient client = connected("c", 5);
-            for (int i = 0; i < 20; i++) {
-                client.create();
-            }
-            assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 20, 5))
-                    .isTrue();
+            TestClient client = ensemble.connectedClient("c", 5);
+            client.createMany(20);
+            ensemble.await(() -> client.acknowledged.size() == 20, 5);
             ensemble.start(4);
-            settle();
+            ensemble.await(ensemble::allServe, 60);
             client.create();
-            assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 21 && haveSameState(), 5))
-                    .isTrue();
+            ensemble.await(() -> client.acknowledged.size() == 21 && haveSameState(), 5);
         }
     }
 
     @Test
-    void observersOfAMasterThatDiesGoToAnother() throws MalformedConfigException {
+    void observersOfAMasterThatDiesGoToAnother() {
         for (int seed = 0; seed < 10; seed++) {
-            begin(LINES, seed);
+            begin(THREE_VOTERS, seed);
             long first = masterOf(4);
             ensemble.crash(first);
-            assertThat(ensemble.runUntil(() -> serves(4) && masterOf(4) != first && serves(5), 30))
+            assertThat(ensemble.runUntil(() -> ensemble.serves(4) && masterOf(4) != first && ensemble.serves(5), 30))
                     .as("seed %d:\n%s", seed, String.join("\n", ensemble.trace))
                     .isTrue();
-            TestClient client = connected("c", 4);
+            TestClient client = ensemble.connectedClient("c", 4);
             client.create();
-            assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 1, 5))
-                    .isTrue();
+            ensemble.await(() -> client.acknowledged.size() == 1, 5);
         }
     }
 
     @Test
-    void observersConnectToTheLeaderIfItIsTheOnlyVoter() throws MalformedConfigException {
-        begin("""
-                server.1=h1:2881:3881
-                server.4=h4:2881:3881:observer
-                """, 1);
+    void observersConnectToTheLeaderIfItIsTheOnlyVoter() {
+        begin(with(participants(1), 4, Role.OBSERVER), 1);
         assertThat(masterOf(4)).isEqualTo(1);
     }
 
     @Test
-    void readAfterSyncOnAnObserverSeesEarlierWrites() throws MalformedConfigException {
+    void readAfterSyncOnAnObserverSeesEarlierWrites() {
         for (int seed = 0; seed < 20; seed++) {
-            begin(LINES, seed);
-            TestClient writer = connected("w", leader());
-            TestClient reader = connected("r", 4);
-            TestClient neighbour = connected("n", masterOf(4));
+            begin(THREE_VOTERS, seed);
+            TestClient writer = ensemble.connectedClient("w", ensemble.leaderId());
+            TestClient reader = ensemble.connectedClient("r", 4);
+            TestClient neighbour = ensemble.connectedClient("n", masterOf(4));
             neighbour.send(new Request.PathOnly(OpCode.SYNC, "/a"));
             writer.create("/a", 0);
-            assertThat(ensemble.runUntil(() -> writer.inFlight() == 0, 5)).isTrue();
+            ensemble.await(() -> writer.inFlight() == 0, 5);
             reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
-            int read = reader.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
-            assertThat(ensemble.runUntil(() -> answerTo(reader, read) != null, 5))
-                    .isTrue();
-            assertThat(answerTo(reader, read)).isEqualTo(ErrorCode.OK);
+            Request read = new Request.Watchable(OpCode.GET_DATA, "/a", false);
+            assertThat(ensemble.call(reader, read).error()).isEqualTo(ErrorCode.OK);
         }
     }
 
     @Test
-    void sessionsMoveBetweenObserversAndTheirMaster() throws MalformedConfigException {
-        begin(LINES, 3);
-        TestClient client = connected("c", 4);
+    void sessionsMoveBetweenObserversAndTheirMaster() {
+        begin(THREE_VOTERS, 3);
+        TestClient client = ensemble.connectedClient("c", 4);
         int written = 0;
-        for (long next : new long[] {masterOf(4), 4, 5, leader(), 5, masterOf(5), 4}) {
+        for (long next : new long[] {masterOf(4), 4, 5, ensemble.leaderId(), 5, masterOf(5), 4}) {
             // A server rejects a client that has seen a newer zxid.
-            assertThat(ensemble.runUntil(this::haveSameState, 5)).isTrue();
+            ensemble.await(this::haveSameState, 5);
             client.connect(ensemble.server(next));
-            assertThat(ensemble.runUntil(() -> hasHandshakes(client), 5)).isTrue();
+            ensemble.await(() -> hasHandshakes(client), 5);
             client.create();
             int expected = ++written;
             assertThat(ensemble.runUntil(() -> client.acknowledged.size() == expected, 5))
@@ -139,40 +119,29 @@ class ObserverMastersTest {
     }
 
     @Test
-    void writeThroughThePreviousObserverIsDropped() throws MalformedConfigException {
-        begin("""
-                server.1=h1:2881:3881
-                server.2=h2:2881:3881
-                server.4=h4:2881:3881:observer
-                server.5=h5:2881:3881:observer
-                """, 1);
+    void writeThroughThePreviousObserverIsDropped() {
+        begin(TWO_VOTERS, 1);
         // There is only one follower, so both observers connect to it.
         assertThat(masterOf(4)).isEqualTo(masterOf(5));
-        TestClient client = connected("c", 4);
+        TestClient client = ensemble.connectedClient("c", 4);
         TestClient shadow = new TestClient("shadow");
         shadow.takeOver(client);
-        assertThat(ensemble.runUntil(this::haveSameState, 5)).isTrue();
+        ensemble.await(this::haveSameState, 5);
         client.connect(ensemble.server(5));
-        assertThat(ensemble.runUntil(() -> hasHandshakes(client), 5)).isTrue();
+        ensemble.await(() -> hasHandshakes(client), 5);
         shadow.create("/late", 0);
         client.create();
-        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 1 && haveSameState(), 5))
-                .isTrue();
-        assertThat(ensemble.server(4).running().tree().find("/late")).isNull();
+        ensemble.await(() -> client.acknowledged.size() == 1 && haveSameState(), 5);
+        assertThat(ensemble.tree(4).find("/late")).isNull();
     }
 
     /// A client tries in vain to resume the first observer's local session on another observer. Meanwhile the
     /// master holds back the session's writes, but not its syncs.
     @Test
-    void syncThatOvertakesAHeldWriteIsAnswered() throws MalformedConfigException {
+    void syncThatOvertakesAHeldWriteIsAnswered() {
         for (int seed = 0; seed < 50; seed++) {
-            begin("""
-                    server.1=h1:2881:3881
-                    server.2=h2:2881:3881
-                    server.4=h4:2881:3881:observer
-                    server.5=h5:2881:3881:observer
-                    """, seed, 500, NewSessions.LOCAL);
-            TestClient client = connected("c", 4);
+            begin(TWO_VOTERS, seed, 500, NewSessions.LOCAL);
+            TestClient client = ensemble.connectedClient("c", 4);
             TestClient elsewhere = new TestClient("elsewhere");
             elsewhere.takeOver(client);
             elsewhere.connect(ensemble.server(5));
@@ -181,98 +150,59 @@ class ObserverMastersTest {
             }
             client.create();
             int sync = client.send(new Request.PathOnly(OpCode.SYNC, "/"));
-            assertThat(ensemble.runUntil(() -> client.inFlight() == 0 && answerTo(client, sync) != null, 5))
+            assertThat(ensemble.runUntil(
+                            () -> client.inFlight() == 0 && client.replyTo(sync).isPresent(), 5))
                     .as("seed %d:\n%s", seed, String.join("\n", ensemble.trace))
                     .isTrue();
         }
     }
 
     @Test
-    void pingsAtAnObserverKeepTheSessionAlive() throws MalformedConfigException {
-        begin(LINES, 5);
-        TestClient client = connected("c", 4);
+    void pingsAtAnObserverKeepTheSessionAlive() {
+        begin(THREE_VOTERS, 5);
+        TestClient client = ensemble.connectedClient("c", 4);
         for (int i = 0; i < 30; i++) {
             client.ping();
             ensemble.run(200);
         }
         client.create();
-        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 1, 5)).isTrue();
+        ensemble.await(() -> client.acknowledged.size() == 1, 5);
         assertThat(client.expired).isZero();
-    }
-
-    private static List<ServerMessage> handshakes(TestClient client) {
-        return client.received.stream()
-                .filter(ServerMessage.Handshake.class::isInstance)
-                .toList();
     }
 
     /// Whether each of the client's connect requests has been answered.
     private static boolean hasHandshakes(TestClient client) {
-        return handshakes(client).size() == client.connects;
-    }
-
-    private static @Nullable ErrorCode answerTo(TestClient client, int xid) {
         return client.received.stream()
-                .filter(message -> message instanceof ServerMessage.Reply reply && reply.xid() == xid)
-                .map(message -> ((ServerMessage.Reply) message).error())
-                .findFirst()
-                .orElse(null);
+                        .filter(ServerMessage.Handshake.class::isInstance)
+                        .count()
+                == client.connects;
     }
 
-    private void begin(String lines, int seed) throws MalformedConfigException {
-        begin(lines, seed, 500);
+    private void begin(EnsembleConfig config, int seed) {
+        begin(config, seed, 500);
     }
 
-    private void begin(String lines, int seed, int recentTxns) throws MalformedConfigException {
-        begin(lines, seed, recentTxns, NewSessions.GLOBAL);
+    private void begin(EnsembleConfig config, int seed, int recentTxns) {
+        begin(config, seed, recentTxns, NewSessions.GLOBAL);
     }
 
-    private void begin(String lines, int seed, int recentTxns, NewSessions kind) throws MalformedConfigException {
-        ensemble = new TestEnsemble(ConfigLines.parse(lines), new Random(seed));
+    private void begin(EnsembleConfig config, int seed, int recentTxns, NewSessions kind) {
+        ensemble = new TestEnsemble(config, new Random(seed));
         ensemble.recentTxns = recentTxns;
         ensemble.service = new ServiceSettings(true, false, 0, kind, false);
         ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
         ensemble.startAll();
-        settle();
-    }
-
-    private void settle() {
-        assertThat(ensemble.runUntil(ensemble::allServe, 60))
-                .as("all serve:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
-    }
-
-    private boolean serves(long server) {
-        return ensemble.server(server).running().status().serving();
+        ensemble.await(ensemble::allServe, 60);
     }
 
     private boolean haveSameState() {
-        return ensemble.servers.values().stream()
-                        .map(server -> server.running().tree().zxid() + " "
-                                + server.running().tree().digest())
-                        .distinct()
-                        .count()
-                == 1;
-    }
-
-    private long leader() {
-        return Objects.requireNonNull(ensemble.leader()).id.value();
+        return TestEnsemble.agree(
+                ensemble.servers.keySet(),
+                id -> List.of(ensemble.tree(id).zxid(), ensemble.tree(id).digest()));
     }
 
     private long masterOf(long observer) {
-        ServerId master = ensemble.server(observer).running().status().master();
+        ServerId master = ensemble.status(observer).master();
         return Objects.requireNonNull(master).value();
-    }
-
-    private TestClient connected(String name, long to) {
-        TestClient client = new TestClient(name);
-        ensemble.onSendToClient = ensemble.onSendToClient.andThen(say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        });
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        return client;
     }
 }

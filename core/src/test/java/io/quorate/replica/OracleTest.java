@@ -8,47 +8,31 @@ import io.quorate.protocol.peer.ServerState;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Two servers and an oracle that may permit one of them to continue alone.
 class OracleTest {
     private TestEnsemble ensemble = new TestEnsemble(2, new Random(5));
-    private final TestClient client = new TestClient("c");
-
-    @BeforeEach
-    void listen() {
-        listen(new TestEnsemble(2, new Random(5)));
-    }
-
-    private void listen(TestEnsemble to) {
-        ensemble = to;
-        ensemble.onSendToClient = say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        };
-    }
 
     @Test
     void leaderContinuesAloneIfPermitted() {
         permit(false, true);
-        startBoth();
-        connect(2);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 2);
         long epoch = ensemble.server(2).disk.recover().currentEpoch();
         ensemble.crash(1);
-        write(3);
+        write(client, 3);
         client.send(new Request.PathOnly(OpCode.SYNC, "/"));
         assertThat(ensemble.runUntil(() -> client.inFlight() == 0, 5))
                 .as("a sync")
                 .isTrue();
         ensemble.run(800);
-        write(4);
+        write(client, 4);
         assertThat(ensemble.server(2).disk.recover().currentEpoch())
                 .as("no election")
                 .isEqualTo(epoch);
         ensemble.start(1);
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).as(trace()).isTrue();
+        ensemble.awaitAllServing();
         assertThat(ensemble.server(2).disk.recover().currentEpoch()).isEqualTo(epoch);
         ensemble.run(300);
         assertThat(ensemble.server(1).disk.recover().tree().digest())
@@ -58,23 +42,23 @@ class OracleTest {
     @Test
     void followerLeadsAloneIfPermitted() {
         permit(true, false);
-        startBoth();
-        assertThat(leader()).isEqualTo(2);
+        ensemble.startServing();
+        assertThat(ensemble.leaderId()).isEqualTo(2);
         ensemble.crash(2);
-        assertThat(ensemble.runUntil(() -> leader() == 1, 20)).as(trace()).isTrue();
-        connect(1);
-        write(1);
+        ensemble.await(() -> ensemble.leads(1), 20);
+        TestClient client = ensemble.connectedClient("c", 1);
+        write(client, 1);
         ensemble.start(2);
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).as(trace()).isTrue();
-        assertThat(leader()).as("the restarted server follows").isEqualTo(1);
+        ensemble.awaitAllServing();
+        assertThat(ensemble.leaderId()).as("the restarted server follows").isEqualTo(1);
     }
 
     @Test
     void serverWithoutPermissionDoesNotLeadAlone() {
         permit(false, false);
-        startBoth();
+        ensemble.startServing();
         ensemble.crash(1);
-        assertThat(ensemble.runUntil(() -> ensemble.leader() == null, 20)).isTrue();
+        ensemble.await(() -> ensemble.leader() == null, 20);
         ensemble.run(5_000);
         assertThat(ensemble.leader()).isNull();
     }
@@ -82,37 +66,35 @@ class OracleTest {
     @Test
     void permissionEndsIfRevokedOrNotRenewed() {
         for (Map<Long, Boolean> later : List.of(Map.of(1L, false, 2L, false), Map.<Long, Boolean>of())) {
-            listen(new TestEnsemble(2, new Random(5)));
+            ensemble = new TestEnsemble(2, new Random(5));
             permit(false, true);
-            startBoth();
+            ensemble.startServing();
             ensemble.crash(1);
             ensemble.run(1_000);
-            assertThat(leader()).isEqualTo(2);
+            assertThat(ensemble.leaderId()).isEqualTo(2);
             ensemble.oracle.clear();
             ensemble.oracle.putAll(later);
-            assertThat(ensemble.runUntil(() -> ensemble.leader() == null, 1))
-                    .as(trace())
-                    .isTrue();
+            ensemble.await(() -> ensemble.leader() == null, 1);
         }
     }
 
     @Test
     void commitsNeedBothServersWhileBothAreSynchronized() {
         permit(false, true);
-        startBoth();
-        connect(2);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 2);
         ensemble.stuckDisks.add(1L);
         client.create();
         ensemble.run(200);
         assertThat(client.acknowledged).isEmpty();
         ensemble.stuckDisks.clear();
-        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 1, 5)).isTrue();
+        ensemble.await(() -> client.acknowledged.size() == 1, 5);
     }
 
     @Test
     void serversThatLeadAloneUseDifferentEpochs() {
         permit(true, true);
-        startBoth();
+        ensemble.startServing();
         ensemble.isolate(1);
         assertThat(ensemble.runUntil(
                         () -> ensemble.servers.values().stream()
@@ -131,15 +113,14 @@ class OracleTest {
         ensemble.run(5_000);
         permit(false, false);
         ensemble.heal();
-        assertThat(ensemble.runUntil(ensemble::allServe, 60)).as(trace()).isTrue();
+        ensemble.await(ensemble::allServe, 60);
     }
 
     @Test
     void ensembleOfThreeIgnoresTheOracle() {
-        listen(new TestEnsemble(3, new Random(5)));
+        ensemble = new TestEnsemble(3, new Random(5));
         permit(true, true, true);
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        ensemble.startServing();
         ensemble.crash(1);
         ensemble.crash(2);
         ensemble.run(5_000);
@@ -152,32 +133,11 @@ class OracleTest {
         }
     }
 
-    private void startBoth() {
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).as(trace()).isTrue();
-    }
-
-    private void connect(long to) {
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-    }
-
-    private void write(int total) {
+    private void write(TestClient client, int total) {
         while (client.acknowledged.size() < total) {
             int before = client.acknowledged.size();
             client.create();
-            assertThat(ensemble.runUntil(() -> client.acknowledged.size() > before, 5))
-                    .as(trace())
-                    .isTrue();
+            ensemble.await(() -> client.acknowledged.size() > before, 5);
         }
-    }
-
-    private long leader() {
-        TestEnsemble.Server leader = ensemble.leader();
-        return leader == null ? -1 : leader.id.value();
-    }
-
-    private String trace() {
-        return String.join("\n", ensemble.trace);
     }
 }

@@ -3,11 +3,9 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +16,10 @@ class PeerLimitsTest {
     @Test
     void snapshotsOnlySendsEveryLearnerASnapshot() {
         ensemble.peers = with(-1, new SyncLimits(true, 10, 100, 8 << 20, 1));
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        ensemble.startServing();
         ensemble.crash(1);
         ensemble.start(1);
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        ensemble.awaitAllServing();
         assertThat(synchronizations())
                 .hasSizeGreaterThanOrEqualTo(3)
                 .allMatch(sync -> sync.description().contains("snap"));
@@ -30,31 +27,23 @@ class PeerLimitsTest {
 
     @Test
     void observersAreThrottledButVotersAreNot() {
-        EnsembleConfig config = TestEnsemble.participants(3);
-        var members = new TreeMap<>(config.members());
-        for (long id = 4; id <= 6; id++) {
-            Member observer = TestEnsemble.member(id, Member.Role.OBSERVER);
-            members.put(observer.server(), observer);
-        }
-        ensemble = new TestEnsemble(new EnsembleConfig(members, 0), new Random(7));
+        ensemble = new TestEnsemble(TestConfigs.withObservers(3, 3), new Random(7));
         ensemble.peers = with(-1, new SyncLimits(true, 1, 100, 8 << 20, 1));
         Stream.of(1L, 2L, 3L).forEach(ensemble::start);
-        assertThat(ensemble.runUntil(() -> ensemble.leader() != null, 20)).isTrue();
+        ensemble.await(() -> ensemble.leader() != null, 20);
         ensemble.start(4);
-        assertThat(ensemble.runUntil(() -> ensemble.server(4).disk.recover().acceptedEpoch() > 0, 20))
-                .isTrue();
+        ensemble.await(() -> ensemble.server(4).disk.recover().acceptedEpoch() > 0, 20);
         ensemble.stuckDisks.add(4L);
-        assertThat(ensemble.runUntil(() -> wasSynchronized(4), 20)).isTrue();
+        ensemble.await(() -> wasSynchronized(4), 20);
         ensemble.start(5);
-        assertThat(ensemble.runUntil(() -> traceContains("Rejected observer 5"), 5))
-                .isTrue();
+        ensemble.await(() -> traceContains("Rejected observer 5"), 5);
         assertThat(wasSynchronized(5)).isFalse();
         ensemble.crash(1);
         ensemble.start(1);
-        assertThat(ensemble.runUntil(() -> serves(1), 5)).as("a voter").isTrue();
+        assertThat(ensemble.runUntil(() -> ensemble.serves(1), 5)).as("a voter").isTrue();
         ensemble.stuckDisks.clear();
         ensemble.start(6);
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        ensemble.awaitAllServing();
     }
 
     @Test
@@ -63,12 +52,10 @@ class PeerLimitsTest {
             ensemble = new TestEnsemble(2, new Random(7));
             ensemble.peers = with(waitMillis, SyncLimits.DEFAULT);
             ensemble.startAll();
-            assertThat(ensemble.runUntil(
-                            () -> ensemble.server(2).running().status().state() == ServerState.LEADING, 20))
-                    .isTrue();
+            ensemble.await(() -> ensemble.status(2).state() == ServerState.LEADING, 20);
             ensemble.crash(1);
             ensemble.start(1);
-            assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+            ensemble.awaitAllServing();
             assertThat(traceContains("voted for it, but is looking for a leader again"))
                     .isEqualTo(waitMillis >= 0);
             assertThat(traceContains("no quorum of followers synchronized within initLimit"))
@@ -78,10 +65,6 @@ class PeerLimitsTest {
 
     private static PeerLimits with(int epochWaitMillis, SyncLimits syncs) {
         return new PeerLimits(0, 200, 60_000, epochWaitMillis, EpochLimits.DEFAULT, syncs);
-    }
-
-    private boolean serves(long id) {
-        return ensemble.server(id).running().status().serving();
     }
 
     private boolean wasSynchronized(long id) {

@@ -8,15 +8,14 @@ import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -45,15 +44,12 @@ class PeerTxnLimitsTest {
     }
 
     private void settle() {
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.leader() != null
-                                && ensemble.servers.values().stream()
-                                        .filter(server -> server.replica != null)
-                                        .allMatch(server ->
-                                                server.running().status().serving()),
-                        20))
-                .as(() -> String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(
+                () -> ensemble.leader() != null
+                        && ensemble.servers.values().stream()
+                                .filter(server -> server.replica != null)
+                                .allMatch(server -> server.running().status().serving()),
+                20);
     }
 
     /// The result of a large write by a client of `server`.
@@ -62,30 +58,13 @@ class PeerTxnLimitsTest {
     }
 
     private ErrorCode ask(long server, Request request) {
-        TestClient client = new TestClient("c");
-        ensemble.onSendToClient = say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        };
-        client.connect(ensemble.server(server));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        int xid = client.send(request);
-        assertThat(ensemble.runUntil(() -> client.received.getLast() instanceof ServerMessage.Reply, 5))
-                .isTrue();
-        ServerMessage.Reply reply = (ServerMessage.Reply) client.received.getLast();
-        assertThat(reply.xid()).isEqualTo(xid);
-        return reply.error();
-    }
-
-    private long leader() {
-        return Objects.requireNonNull(ensemble.leader()).id.value();
+        return ensemble.call(ensemble.connectedClient("c", server), request).error();
     }
 
     @Test
     void txnAboveZooKeepersLimitIsRejected() {
         start(ZOOKEEPER, BY_FILE, BY_FILE);
-        assertThat(leader()).isEqualTo(3);
+        assertThat(ensemble.leaderId()).isEqualTo(3);
         assertThat(write(3)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(write(2)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(ensemble.reports(Effect.TxnTooLarge.class))
@@ -103,7 +82,7 @@ class PeerTxnLimitsTest {
     @Test
     void requestAboveTheLeadersLimitIsNotForwarded() {
         start(BY_FILE, BY_FILE, ZOOKEEPER);
-        assertThat(leader()).isEqualTo(3);
+        assertThat(ensemble.leaderId()).isEqualTo(3);
         assertThat(write(1)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
@@ -167,7 +146,7 @@ class PeerTxnLimitsTest {
     /// A new server follows before it becomes a member. It could never join after a txn that it cannot read.
     @Test
     void limitOfANonMemberFollowerApplies() {
-        Configurations members = Configurations.of(TestEnsemble.participants(3));
+        Configurations members = Configurations.of(TestConfigs.participants(3));
         ServerId newcomer = new ServerId(4);
         PeerTxnLimits limits =
                 new PeerTxnLimits(new ServerId(1), BY_FILE, Map.of(new ServerId(2), LARGE, new ServerId(3), LARGE));

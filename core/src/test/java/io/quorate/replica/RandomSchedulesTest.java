@@ -2,9 +2,7 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.tree.Tree;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -48,75 +46,39 @@ class RandomSchedulesTest {
         ensemble.recentTxns = 5 + random.nextInt(40);
         ensemble.diskSlowness = 1 + random.nextInt(30);
         ensemble.snapCount = 20 + random.nextInt(100);
-        List<TestClient> clients = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            clients.add(new TestClient("c" + i));
+            ensemble.client("c" + i);
         }
-        ensemble.onSendToClient = say -> clients.stream()
-                .filter(client -> client.usesConnection(say.connection()))
-                .forEach(client -> client.onMessage(say.message()));
-        ensemble.onCloseConnection = closeConnection -> clients.stream()
-                .filter(client -> client.usesConnection(closeConnection.connection()))
-                .forEach(TestClient::onConnectionLost);
         ensemble.startAll();
         for (int i = 0; i < 6000; i++) {
             ensemble.step();
-            act(ensemble, clients, random);
+            act(ensemble, random);
         }
         // Lost notifications are resent within a minute.
         ensemble.heal();
-        ensemble.servers.forEach((id, server) -> {
-            if (server.replica == null) {
-                ensemble.start(id);
-            }
-        });
-        assertThat(ensemble.runUntil(() -> converged(ensemble), 150))
-                .as("seed %d converges:\n%s", seed, tail(ensemble))
+        ensemble.startCrashedServers();
+        Collection<TestEnsemble.Server> servers = ensemble.servers.values();
+        assertThat(ensemble.runUntil(() -> ensemble.allServe() && FinalState.hasConverged(servers), 150))
+                .as("seed %d converges:\n%s", seed, ensemble.traceTail())
                 .isTrue();
-        Tree tree = ensemble.server(1).disk.recover().tree();
-        for (TestClient client : clients) {
-            for (String path : client.acknowledged) {
-                assertThat(tree.find(path))
-                        .as("seed %d: %s\n%s", seed, path, tail(ensemble))
-                        .isNotNull();
-            }
-        }
-        clients.forEach(client -> seen.merge("acknowledged", client.acknowledged.size(), Integer::sum));
+        FinalState.check(ensemble, servers, seed);
+        ensemble.clients.forEach(client -> seen.merge("acknowledged", client.acknowledged.size(), Integer::sum));
         seen.merge("leaders", ensemble.leaders.size(), Integer::sum);
         ensemble.reports(Effect.LearnerSynchronized.class).forEach(each -> {
             String how = each.report().description();
             seen.merge(how.startsWith("snap") ? "SNAP" : how.startsWith("trunc") ? "TRUNC" : "DIFF", 1, Integer::sum);
         });
-        ensemble.servers
-                .values()
-                .forEach(server -> assertThat(server.disk.recover().tree().digest())
-                        .as("seed %d: digest of %s", seed, server.id)
-                        .isEqualTo(tree.digest()));
     }
 
-    private static boolean converged(TestEnsemble ensemble) {
-        return ensemble.allServe()
-                && ensemble.servers.values().stream()
-                                .map(server -> server.disk.last())
-                                .distinct()
-                                .count()
-                        == 1
-                && ensemble.servers.values().stream()
-                                .map(server -> server.running().status().zxid())
-                                .distinct()
-                                .count()
-                        == 1;
-    }
-
-    private static void act(TestEnsemble ensemble, List<TestClient> clients, Random random) {
-        TestClient client = clients.get(random.nextInt(clients.size()));
+    private static void act(TestEnsemble ensemble, Random random) {
+        TestClient client = ensemble.clients.get(random.nextInt(ensemble.clients.size()));
         long randomId = 1L + random.nextInt(ensemble.servers.size());
         int roll = random.nextInt(1000);
         if (roll < 2) {
-            crash(ensemble, clients, randomId);
+            ensemble.crash(randomId);
         } else if (roll < 3) {
             // A power failure; some servers restart immediately.
-            ensemble.servers.keySet().forEach(id -> crash(ensemble, clients, id));
+            ensemble.servers.keySet().forEach(ensemble::crash);
             ensemble.servers.keySet().stream()
                     .filter(_ -> random.nextInt(3) > 0)
                     .forEach(ensemble::start);
@@ -137,15 +99,5 @@ class RandomSchedulesTest {
         } else if (roll < 120 && client.isConnected()) {
             client.ping();
         }
-    }
-
-    private static void crash(TestEnsemble ensemble, List<TestClient> clients, long id) {
-        ensemble.crash(id);
-        clients.stream().filter(TestClient::isConnected).forEach(client -> client.onServerCrash(ensemble.server(id)));
-    }
-
-    private static String tail(TestEnsemble ensemble) {
-        return String.join(
-                "\n", ensemble.trace.subList(Math.max(0, ensemble.trace.size() - 60), ensemble.trace.size()));
     }
 }

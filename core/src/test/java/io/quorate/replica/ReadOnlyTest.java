@@ -29,8 +29,7 @@ class ReadOnlyTest {
 
     private void begin(NewSessions kind, boolean readOnlyMode) {
         ensemble.service = new ServiceSettings(true, false, 0, kind, readOnlyMode);
-        ensemble.startAll();
-        settle();
+        ensemble.startServing();
         TestClient writer = connected("w", 2, false);
         writer.create("/a", 0);
         ensemble.run(300);
@@ -40,17 +39,11 @@ class ReadOnlyTest {
     private void loseQuorum() {
         ensemble.crash(2);
         ensemble.crash(3);
-        assertThat(ensemble.runUntil(() -> status().readOnly(), 10)).isTrue();
-    }
-
-    private void settle() {
-        assertThat(ensemble.runUntil(ensemble::allServe, 20))
-                .as("all serve:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(() -> status().readOnly(), 10);
     }
 
     private Status status() {
-        return ensemble.server(SURVIVOR).running().status();
+        return ensemble.status(SURVIVOR);
     }
 
     private TestClient client(String name, boolean readOnly) {
@@ -61,8 +54,7 @@ class ReadOnlyTest {
 
     private TestClient connected(String name, long to, boolean readOnly) {
         TestClient client = client(name, readOnly);
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        ensemble.connect(client, to);
         return client;
     }
 
@@ -102,10 +94,9 @@ class ReadOnlyTest {
         begin(NewSessions.LOCAL, true);
         ensemble.crash(2);
         ensemble.crash(3);
-        assertThat(ensemble.runUntil(() -> status().state() == ServerState.LOOKING, 10))
-                .isTrue();
+        ensemble.await(() -> status().state() == ServerState.LOOKING, 10);
         long lookingMillis = ensemble.nowMillis();
-        assertThat(ensemble.runUntil(() -> status().readOnly(), 10)).isTrue();
+        ensemble.await(() -> status().readOnly(), 10);
         assertThat(ensemble.nowMillis() - lookingMillis).isBetween((long) GRACE_MILLIS, (long) GRACE_MILLIS + 100);
         assertThat(status().serving()).isFalse();
         assertThat(status().phase()).isEqualTo("election");
@@ -119,7 +110,7 @@ class ReadOnlyTest {
         ensemble.start(SURVIVOR);
         ensemble.run(GRACE_MILLIS - 100);
         assertThat(status().readOnly()).isFalse();
-        assertThat(ensemble.runUntil(() -> status().readOnly(), 1)).isTrue();
+        ensemble.await(() -> status().readOnly(), 1);
     }
 
     @Test
@@ -235,9 +226,9 @@ class ReadOnlyTest {
         TestClient reader = connected("r", SURVIVOR, true);
         SessionId session = reader.session;
         ensemble.start(2);
-        assertThat(ensemble.runUntil(() -> !status().readOnly(), 20)).isTrue();
+        ensemble.await(() -> !status().readOnly(), 20);
         assertThat(reader.isConnected()).isFalse();
-        assertThat(ensemble.runUntil(() -> status().serving(), 20)).isTrue();
+        ensemble.await(() -> status().serving(), 20);
         reader.connect(ensemble.server(SURVIVOR));
         ensemble.run(200);
         if (kind == NewSessions.GLOBAL) {
@@ -258,21 +249,18 @@ class ReadOnlyTest {
         ensemble.isolate(2);
         ensemble.stuckDisks.add(3L);
         writer.create("/lost", 0);
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.server(SURVIVOR).disk.recover().tree().find("/lost") != null, 5))
-                .isTrue();
+        ensemble.await(() -> ensemble.server(SURVIVOR).disk.recover().tree().find("/lost") != null, 5);
         loseQuorum();
         TestClient reader = connected("r", SURVIVOR, true);
         assertThat(reply(reader, exists("/lost")).error()).isEqualTo(ErrorCode.OK);
 
         ensemble.crash(SURVIVOR);
-        reader.onConnectionLost();
         reader.session = SessionId.NONE;
         ensemble.stuckDisks.clear();
         ensemble.heal();
         ensemble.start(2);
         ensemble.start(3);
-        assertThat(ensemble.runUntil(() -> ensemble.leader() != null, 20)).isTrue();
+        ensemble.await(() -> ensemble.leader() != null, 20);
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         assertThat(leader.running().tree().find("/lost")).isNull();
         reader.connect(leader);

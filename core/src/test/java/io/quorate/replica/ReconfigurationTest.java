@@ -1,5 +1,7 @@
 package io.quorate.replica;
 
+import static io.quorate.zab.quorum.TestConfigs.serverLine;
+import static io.quorate.zab.quorum.TestConfigs.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -16,10 +18,8 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.leader.Learner;
-import io.quorate.replica.roles.Replica;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.Member.Role;
 import io.quorate.zab.quorum.MembershipChange;
 import java.nio.charset.StandardCharsets;
@@ -27,8 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -46,8 +44,7 @@ class ReconfigurationTest {
 
     @Test
     void theFirstEpochGivesTheConfigurationItsVersion() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         awaitSameState(1, 2, 3);
         assertThat(text(1)).endsWith("\nversion=100000000");
         assertThat(saved(1)).isEqualTo(text(1));
@@ -55,18 +52,15 @@ class ReconfigurationTest {
 
     @Test
     void aServerJoinsAsAnObserverAndThenGetsAVote() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         ensemble.start(4, with(ensemble.config, 4, Role.OBSERVER));
         settle(4);
         assertThat(state(4)).as("the others do not know it").isEqualTo(ServerState.FOLLOWING);
-        assertThat(reconfig(1, joining(4, Role.OBSERVER), null)).contains("server.4=127.0.0.1:2884:3884:observer");
-        assertThat(ensemble.runUntil(() -> serves(4) && state(4) == ServerState.OBSERVING, 20))
-                .isTrue();
-        assertThat(reconfig(1, joining(4, Role.PARTICIPANT), null))
+        assertThat(reconfig(1, serverLine(4, Role.OBSERVER), null)).contains("server.4=127.0.0.1:2884:3884:observer");
+        ensemble.await(() -> ensemble.serves(4) && state(4) == ServerState.OBSERVING, 20);
+        assertThat(reconfig(1, serverLine(4, Role.PARTICIPANT), null))
                 .contains("server.4=127.0.0.1:2884:3884:participant;127.0.0.1:2184");
-        assertThat(ensemble.runUntil(() -> serves(4) && state(4) == ServerState.FOLLOWING, 20))
-                .isTrue();
+        ensemble.await(() -> ensemble.serves(4) && state(4) == ServerState.FOLLOWING, 20);
         awaitSameState(1, 2, 3, 4);
         ensemble.crash(1);
         create(4, "/with-three-of-four");
@@ -74,13 +68,12 @@ class ReconfigurationTest {
 
     @Test
     void nonVotingFollowerCountsForTheNewQuorum() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
         ensemble.start(5, with(with(ensemble.config, 4, Role.PARTICIPANT), 5, Role.PARTICIPANT));
         settle(4, 5);
         assertThat(state(4)).isEqualTo(ServerState.FOLLOWING);
-        reconfig(2, joining(4, Role.PARTICIPANT) + "," + joining(5, Role.PARTICIPANT), null);
+        reconfig(2, serverLine(4, Role.PARTICIPANT) + "," + serverLine(5, Role.PARTICIPANT), null);
         awaitSameState(1, 2, 3, 4, 5);
         ensemble.crash(1);
         ensemble.crash(2);
@@ -89,11 +82,10 @@ class ReconfigurationTest {
 
     @Test
     void aLeaderThatIsRemovedHandsOverWithoutAnElection() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         ensemble.trace.clear();
         reconfig(1, null, "3");
-        assertThat(ensemble.runUntil(() -> leader() == 1 || leader() == 2, 20)).isTrue();
+        ensemble.await(() -> ensemble.leads(1) || ensemble.leads(2), 20);
         settle(1, 2, 3);
         assertThat(state(3)).as("it follows, without a vote").isEqualTo(ServerState.FOLLOWING);
         assertThat(ensemble.trace).noneMatch(line -> line.contains("votes for itself"));
@@ -105,17 +97,15 @@ class ReconfigurationTest {
     /// Server 1 may reach the former leader at the new leader's address, and must not follow it again.
     @Test
     void followerFencesOffTheOldEpochIfLeadersSwapAddresses() {
-        ensemble.startAll();
-        settle(1, 2, 3);
-        assertThat(leader()).isEqualTo(3);
+        ensemble.startServing();
+        assertThat(ensemble.leaderId()).isEqualTo(3);
         String exchanged = ensemble.config.lines().replace(":2882:", ":x:").replace(":2883:", ":2882:");
         ServerMessage.Reply reply =
                 replyTo(3, new Request.Reconfig(null, null, exchanged.replace(":x:", ":2883:"), -1));
         assertThat(reply.error()).isEqualTo(ErrorCode.OK);
-        assertThat(ensemble.runUntil(() -> leader() == 2 && serves(1) && serves(3), 20))
-                .isTrue();
+        ensemble.await(() -> ensemble.leads(2) && ensemble.serves(1) && ensemble.serves(3), 20);
         awaitSameState(1, 2, 3);
-        assertThat(ensemble.server(1).running().status().epoch())
+        assertThat(ensemble.status(1).epoch())
                 .as("epoch 2 was skipped to fence off the former leader")
                 .isEqualTo(3);
     }
@@ -123,19 +113,18 @@ class ReconfigurationTest {
     @Test
     void growsFromOneToFiveAndShrinksToThree() {
         ensemble = reconfigurable(1, 3);
-        ensemble.startAll();
-        settle(1);
+        ensemble.startServing();
         EnsembleConfig config = ensemble.config;
         for (long id = 2; id <= 5; id++) {
             config = with(config, id, Role.PARTICIPANT);
             ensemble.start(id, config);
             settle(id);
-            reconfig(1, joining(id, Role.PARTICIPANT), null);
+            reconfig(1, serverLine(id, Role.PARTICIPANT), null);
             create(id, "/at-" + id);
         }
         awaitSameState(1, 2, 3, 4, 5);
         reconfig(3, null, "1,2");
-        assertThat(ensemble.runUntil(() -> leader() >= 3, 20)).isTrue();
+        ensemble.await(() -> LongStream.of(3, 4, 5).anyMatch(ensemble::leads), 20);
         ensemble.crash(1);
         ensemble.crash(2);
         create(4, "/by-three");
@@ -144,9 +133,8 @@ class ReconfigurationTest {
 
     @Test
     void invalidRequestsAreRejected() {
-        ensemble.startAll();
-        settle(1, 2, 3);
-        assertThat(error(1, joining(4, Role.PARTICIPANT) + "," + joining(5, Role.PARTICIPANT), "1,2", null, -1))
+        ensemble.startServing();
+        assertThat(error(1, serverLine(4, Role.PARTICIPANT) + "," + serverLine(5, Role.PARTICIPANT), "1,2", null, -1))
                 .as("the new voters are not connected")
                 .isEqualTo(ErrorCode.NEW_CONFIG_NO_QUORUM);
         assertThat(error(1, null, "3", null, 5)).isEqualTo(ErrorCode.BAD_VERSION);
@@ -161,8 +149,7 @@ class ReconfigurationTest {
         ensemble.crash(1);
         ensemble.crash(2);
         ensemble.crash(3);
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         assertThat(error(1, null, "3", null, -1)).isEqualTo(ErrorCode.NO_AUTH);
     }
 
@@ -171,13 +158,11 @@ class ReconfigurationTest {
     void severalAddressesNeedMultiAddressEnabled() {
         String two = "server.1=a:1:2|b:1:2;3,server.2=127.0.0.1:2882:3882;2182,server.3=127.0.0.1:2883:3883;2183";
         ensemble.membership = new MembershipSettings(true, false, false, ObserverSettings.DEFAULT);
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         assertThat(error(1, null, null, two, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(error(1, "server.1=a:1:2|b:1:2;3", null, null, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         ensemble = reconfigurable(3, 7);
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         assertThat(error(1, null, null, two, -1)).isEqualTo(ErrorCode.OK);
     }
 
@@ -186,14 +171,12 @@ class ReconfigurationTest {
     @Test
     void aPortForTlsClientsIsRefusedWhileAServerMayBeAnOlderZooKeeper() throws Exception {
         String line = "server.2=127.0.0.1:2882:3882;2182;2282";
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         assertThat(reconfig(1, line, null)).contains(":participant;0.0.0.0:2182;0.0.0.0:2282\n");
         awaitSameState(1, 2, 3);
 
         ensemble = withOneThatMayBeAZooKeeper();
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         assertThat(error(1, line, null, null, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(error(1, "server.2=127.0.0.1:2882:3882;2182", null, null, -1))
                 .isEqualTo(ErrorCode.OK);
@@ -218,16 +201,14 @@ class ReconfigurationTest {
     void standaloneServerKeepsNoConfiguration() {
         ensemble = reconfigurable(1, 3);
         ensemble.membership = new MembershipSettings(true, true, false, ObserverSettings.DEFAULT);
-        ensemble.startAll();
-        settle(1);
-        assertThat(error(1, joining(2, Role.PARTICIPANT), null, null, -1)).isEqualTo(ErrorCode.UNIMPLEMENTED);
+        ensemble.startServing();
+        assertThat(error(1, serverLine(2, Role.PARTICIPANT), null, null, -1)).isEqualTo(ErrorCode.UNIMPLEMENTED);
         assertThat(text(1)).endsWith("version=0");
     }
 
     @Test
     void unresponsiveFollowerDoesNotCountForTheNewQuorum() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         ensemble.mute.add(1L);
         ensemble.run(2 * ensemble.settings(new ServerId(3)).tickMillis());
         assertThat(error(3, null, "2", null, -1)).isEqualTo(ErrorCode.NEW_CONFIG_NO_QUORUM);
@@ -239,20 +220,18 @@ class ReconfigurationTest {
     @Test
     void reconfigIsRejectedIfDisabled() {
         ensemble.membership = MembershipSettings.DEFAULT;
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         assertThat(error(1, null, "3", null, -1)).isEqualTo(ErrorCode.RECONFIG_DISABLED);
         assertThat(text(1)).endsWith("\nversion=0");
     }
 
     @Test
     void restartedServerLearnsTheNewConfiguration() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         ensemble.crash(1);
         ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
         settle(4);
-        reconfig(2, joining(4, Role.PARTICIPANT), null);
+        reconfig(2, serverLine(4, Role.PARTICIPANT), null);
         ensemble.start(1);
         settle(1);
         awaitSameState(1, 2, 3, 4);
@@ -262,19 +241,15 @@ class ReconfigurationTest {
     /// as committed in elections.
     @Test
     void serverSynchronizedDuringAReconfigWaitsForItsCommit() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         String before = text(3);
         TestClient client = connected(3);
         ensemble.stuckDisks.add(2L);
-        client.send(new Request.Reconfig(joining(1, Role.OBSERVER), null, null, -1));
-        assertThat(ensemble.runUntil(() -> ensemble.server(3).running().status().outstandingProposals() > 0, 5))
-                .isTrue();
+        client.send(new Request.Reconfig(serverLine(1, Role.OBSERVER), null, null, -1));
+        ensemble.await(() -> ensemble.status(3).outstandingProposals() > 0, 5);
         ensemble.crash(1);
         ensemble.start(1);
-        assertThat(ensemble.runUntil(() -> serves(1) || !text(1).equals(before), 5))
-                .as("%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(() -> ensemble.serves(1) || !text(1).equals(before), 5);
         assertThat(text(1)).isEqualTo(before);
         ensemble.stuckDisks.clear();
         awaitSameState(1, 2, 3);
@@ -286,12 +261,11 @@ class ReconfigurationTest {
     void interruptedReconfigIsCommittedOrDiscarded() {
         for (int seed = 1; seed <= 30; seed++) {
             ensemble = reconfigurable(3, seed);
-            ensemble.startAll();
-            settle(1, 2, 3);
+            ensemble.startServing();
             ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
             settle(4);
             TestClient client = connected(3);
-            client.send(new Request.Reconfig(joining(4, Role.PARTICIPANT), null, null, -1));
+            client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
             for (int i = 0; i < seed; i++) {
                 ensemble.step();
             }
@@ -309,14 +283,13 @@ class ReconfigurationTest {
     void joiningVoterHelpsToElectTheLeader() {
         for (int seed = 1; seed <= 20; seed++) {
             ensemble = reconfigurable(1, seed);
-            ensemble.startAll();
-            settle(1);
+            ensemble.startServing();
             ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
             settle(4);
             TestClient client = connected(1);
             ensemble.isolate(4);
-            client.send(new Request.Reconfig(joining(4, Role.PARTICIPANT), null, null, -1));
-            assertThat(ensemble.runUntil(() -> hasLoggedAChange(1), 5) || serves(1))
+            client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
+            assertThat(ensemble.runUntil(() -> hasLoggedAChange(1), 5) || ensemble.serves(1))
                     .isTrue();
             ensemble.crash(1);
             ensemble.run(1_000);
@@ -332,22 +305,18 @@ class ReconfigurationTest {
     void txnsThatTheOnlyVoterLacksAreDiscarded() {
         for (int seed = 1; seed <= 20; seed++) {
             ensemble = reconfigurable(1, seed);
-            ensemble.startAll();
-            settle(1);
+            ensemble.startServing();
             ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
             settle(4);
             TestClient client = connected(1);
             ensemble.stuckDisks.add(4L);
-            client.send(new Request.Reconfig(joining(4, Role.PARTICIPANT), null, null, -1));
-            assertThat(ensemble.runUntil(() -> hasLoggedAChange(1), 5)).isTrue();
+            client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
+            ensemble.await(() -> hasLoggedAChange(1), 5);
             ensemble.stuckDisks.add(1L);
             ensemble.stuckDisks.remove(4L);
-            for (int i = 0; i < 5; i++) {
-                client.create();
-            }
+            client.createMany(5);
             Zxid held = ensemble.server(1).disk.last();
-            assertThat(ensemble.runUntil(() -> ensemble.server(4).disk.last().isAfter(held), 5))
-                    .isTrue();
+            ensemble.await(() -> ensemble.server(4).disk.last().isAfter(held), 5);
             ensemble.crash(1);
             ensemble.crash(4);
             ensemble.stuckDisks.clear();
@@ -363,18 +332,17 @@ class ReconfigurationTest {
     @Test
     void outdatedConfigurationDoesNotLetAServerLeadAlone() {
         ensemble = reconfigurable(1, 5);
-        ensemble.startAll();
-        settle(1);
+        ensemble.startServing();
         ensemble.start(2, with(ensemble.config, 2, Role.PARTICIPANT));
         settle(2);
-        reconfig(1, joining(2, Role.PARTICIPANT), null);
+        reconfig(1, serverLine(2, Role.PARTICIPANT), null);
         reconfig(1, null, "1");
-        assertThat(ensemble.runUntil(() -> leader() == 2, 20)).isTrue();
+        ensemble.await(() -> ensemble.leads(2), 20);
         String alone = text(2);
         settle(1, 2);
-        reconfig(2, joining(1, Role.PARTICIPANT), null);
+        reconfig(2, serverLine(1, Role.PARTICIPANT), null);
         reconfig(2, null, "2");
-        assertThat(ensemble.runUntil(() -> leader() == 1 && serves(2), 20)).isTrue();
+        ensemble.await(() -> ensemble.leads(1) && ensemble.serves(2), 20);
         ensemble.crash(2);
         ensemble.isolate(2);
         ensemble.server(2).disk.deleteConfigurations();
@@ -387,15 +355,14 @@ class ReconfigurationTest {
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
         ensemble.heal();
         settle(1, 2);
-        assertThat(leader()).isEqualTo(1);
+        assertThat(ensemble.leaderId()).isEqualTo(1);
     }
 
     /// The configuration files are written before the reconfig txn. Without the txn, this server has acknowledged
     /// nothing, and as a leader it must not activate a configuration that is in no history.
     @Test
     void proposedConfigurationWithoutItsTxnIsDiscardedAtStartup() {
-        ensemble.startAll();
-        settle(1, 2, 3);
+        ensemble.startServing();
         TestDisk disk = ensemble.server(3).disk;
         TestClient client = connected(3);
         Zxid before = disk.last();
@@ -452,16 +419,14 @@ class ReconfigurationTest {
     private void doesNotLeadForLongAfter(Request.Reconfig change) {
         for (int seed = 1; seed <= 30; seed++) {
             ensemble = reconfigurable(3, seed);
-            ensemble.startAll();
-            settle(1, 2, 3);
+            ensemble.startServing();
             connected(3).send(change);
-            assertThat(ensemble.runUntil(() -> LongStream.rangeClosed(1, 3).allMatch(this::hasLoggedAChange), 10))
-                    .isTrue();
+            ensemble.await(() -> LongStream.rangeClosed(1, 3).allMatch(this::hasLoggedAChange), 10);
             LongStream.rangeClosed(1, 3).forEach(ensemble::crash);
             ensemble.startAll();
             settle(1, 2);
             create(1, "/later");
-            assertThat(ensemble.runUntil(() -> leader() > 0 && leader() < 3, 30))
+            assertThat(ensemble.runUntil(() -> ensemble.leads(1) || ensemble.leads(2), 30))
                     .as("seed %d: %s", seed, String.join("\n", ensemble.trace))
                     .isTrue();
         }
@@ -469,33 +434,19 @@ class ReconfigurationTest {
 
     /// Waits for a leader, whether or not server 4 has become a member.
     private void awaitLeaderAndFollowers() {
-        assertThat(ensemble.runUntil(() -> leader() > 0 && serves(1) && serves(2), 60))
-                .as("%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(() -> ensemble.leader() != null && ensemble.serves(1) && ensemble.serves(2), 60);
     }
 
     private void settle(long... ids) {
-        assertThat(ensemble.runUntil(() -> LongStream.of(ids).allMatch(this::serves), 90))
-                .as("all serve:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
-    }
-
-    private boolean serves(long id) {
-        Replica replica = ensemble.server(id).replica;
-        return replica != null && replica.status().serving();
+        ensemble.await(() -> LongStream.of(ids).allMatch(ensemble::serves), 90);
     }
 
     private ServerState state(long id) {
-        return ensemble.server(id).running().status().state();
-    }
-
-    private long leader() {
-        TestEnsemble.Server leader = ensemble.leader();
-        return leader == null ? -1 : leader.id.value();
+        return ensemble.status(id).state();
     }
 
     private String text(long id) {
-        return ensemble.server(id).running().status().configText();
+        return ensemble.status(id).configText();
     }
 
     private String saved(long id) {
@@ -504,52 +455,28 @@ class ReconfigurationTest {
                 .text();
     }
 
-    private static EnsembleConfig with(EnsembleConfig config, long id, Role role) {
-        SortedMap<ServerId, Member> members = new TreeMap<>(config.members());
-        members.put(new ServerId(id), TestEnsemble.member(id, role));
-        return new EnsembleConfig(members, 0);
-    }
-
-    private static String joining(long id, Role role) {
-        return "server." + id + "=" + TestEnsemble.member(id, role).specification();
-    }
-
     private TestClient connected(long to) {
-        TestClient client = new TestClient("c" + to);
-        ensemble.onSendToClient = say -> {
-            if (client.usesConnection(say.connection())) {
-                client.onMessage(say.message());
-            }
-        };
-        ensemble.onCloseConnection = closeConnection -> {
-            if (client.usesConnection(closeConnection.connection())) {
-                client.onConnectionLost();
-            }
-        };
-        assertThat(ensemble.runUntil(
-                        () -> {
-                            if (serves(to) && !client.isConnected()) {
-                                client.connect(ensemble.server(to));
-                                ensemble.run(300);
-                            }
-                            return client.isConnected();
-                        },
-                        30))
-                .as("%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        TestClient client = ensemble.client("c" + to);
+        ensemble.await(
+                () -> {
+                    if (ensemble.serves(to) && !client.isConnected()) {
+                        client.connect(ensemble.server(to));
+                        ensemble.run(300);
+                    }
+                    return client.isConnected();
+                },
+                30);
         return client;
     }
 
     private void create(long at, String path) {
-        assertThat(ensemble.runUntil(
-                        () -> {
-                            TestClient client = connected(at);
-                            client.create(path, 0);
-                            return ensemble.runUntil(() -> client.acknowledged.contains(path), 2);
-                        },
-                        60))
-                .as("%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(
+                () -> {
+                    TestClient client = connected(at);
+                    client.create(path, 0);
+                    return ensemble.runUntil(() -> client.acknowledged.contains(path), 2);
+                },
+                60);
     }
 
     /// @return the configuration text in the reply
@@ -567,40 +494,18 @@ class ReconfigurationTest {
     }
 
     private ServerMessage.Reply replyTo(long at, Request request) {
-        TestClient client = connected(at);
-        int xid = client.send(request);
-        assertThat(ensemble.runUntil(() -> reply(client, xid) != null, 10))
-                .as("%s", String.join("\n", ensemble.trace))
-                .isTrue();
-        return Objects.requireNonNull(reply(client, xid));
-    }
-
-    private static ServerMessage.@Nullable Reply reply(TestClient client, int xid) {
-        return client.received.stream()
-                .filter(ServerMessage.Reply.class::isInstance)
-                .map(ServerMessage.Reply.class::cast)
-                .filter(reply -> reply.xid() == xid)
-                .findFirst()
-                .orElse(null);
+        return ensemble.call(connected(at), request);
     }
 
     private void awaitSameState(long... ids) {
         List<Long> all = LongStream.of(ids).boxed().toList();
-        assertThat(ensemble.runUntil(
-                        () -> all.stream().allMatch(this::serves)
-                                && all.stream().map(this::text).distinct().count() == 1
-                                && all.stream().map(this::saved).distinct().count() == 1
-                                && all.stream()
-                                                .map(id -> ensemble.server(id)
-                                                        .disk
-                                                        .recover()
-                                                        .tree()
-                                                        .digest())
-                                                .distinct()
-                                                .count()
-                                        == 1,
-                        90))
-                .as("%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(
+                () -> all.stream().allMatch(ensemble::serves)
+                        && TestEnsemble.agree(all, this::text)
+                        && TestEnsemble.agree(all, this::saved)
+                        && TestEnsemble.agree(
+                                all,
+                                id -> ensemble.server(id).disk.recover().tree().digest()),
+                90);
     }
 }

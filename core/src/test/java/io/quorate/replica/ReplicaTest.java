@@ -24,56 +24,39 @@ import org.junit.jupiter.api.Test;
 class ReplicaTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
-    private TestClient connected(String name, long to) {
-        TestClient client = ensemble.client(name);
-        client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        return client;
-    }
-
-    private void settle() {
-        assertThat(ensemble.runUntil(ensemble::allServe, 20))
-                .as("all serve:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
-    }
-
     private void await(TestClient client) {
-        assertThat(ensemble.runUntil(() -> client.inFlight() == 0, 5)).isTrue();
+        ensemble.await(() -> client.inFlight() == 0, 5);
     }
 
     @Test
     void threeFreshServersElectTheLargestIdAndServe() {
-        ensemble.startAll();
-        settle();
-        assertThat(Objects.requireNonNull(ensemble.leader()).id.value()).isEqualTo(3);
-        assertThat(ensemble.server(1).running().status().state()).isEqualTo(ServerState.FOLLOWING);
+        ensemble.startServing();
+        assertThat(ensemble.leaderId()).isEqualTo(3);
+        assertThat(ensemble.status(1).state()).isEqualTo(ServerState.FOLLOWING);
     }
 
     @Test
     void standaloneServerServes() {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
         alone.startAll();
-        assertThat(alone.runUntil(alone::allServe, 5)).isTrue();
-        assertThat(alone.server(1).running().status().zxid()).isEqualTo(Zxid.ZERO);
+        alone.await(alone::allServe, 5);
+        assertThat(alone.status(1).zxid()).isEqualTo(Zxid.ZERO);
     }
 
     @Test
     void readAfterSyncSeesAWriteThroughAnotherServer() {
-        ensemble.startAll();
-        settle();
-        TestClient writer = connected("w", 1);
-        TestClient reader = connected("r", 2);
+        ensemble.startServing();
+        TestClient writer = ensemble.connectedClient("w", 1);
+        TestClient reader = ensemble.connectedClient("r", 2);
         writer.create("/a", 0);
         await(writer);
         int sync = reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
         int read = reader.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
         ensemble.run(500);
-        List<ServerMessage> replies = reader.received.stream()
-                .filter(ServerMessage.Reply.class::isInstance)
-                .toList();
+        List<ServerMessage.Reply> replies = reader.replies();
         assertThat(replies).hasSize(2);
-        assertThat(((ServerMessage.Reply) replies.get(0)).xid()).isEqualTo(sync);
-        ServerMessage.Reply second = (ServerMessage.Reply) replies.get(1);
+        assertThat(replies.get(0).xid()).isEqualTo(sync);
+        ServerMessage.Reply second = replies.get(1);
         assertThat(second.xid()).isEqualTo(read);
         assertThat(second.error()).isEqualTo(ErrorCode.OK);
     }
@@ -83,9 +66,8 @@ class ReplicaTest {
     void writeAfterASyncDoesNotOvertakeIt() {
         for (int seed = 0; seed < 60; seed++) {
             ensemble = new TestEnsemble(seed % 3 == 0 ? 1 : 3, new Random(seed));
-            ensemble.startAll();
-            settle();
-            TestClient client = connected("c", seed % 3 == 2 ? 1 : ensemble.servers.size());
+            ensemble.startServing();
+            TestClient client = ensemble.connectedClient("c", seed % 3 == 2 ? 1 : ensemble.servers.size());
             List<Integer> asked = new ArrayList<>();
             List<Integer> earlyReads = new ArrayList<>();
             for (String path : List.of("/a", "/b", "/c")) {
@@ -97,10 +79,7 @@ class ReplicaTest {
                         client.send(new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0)));
             }
             ensemble.run(1_000);
-            List<ServerMessage.Reply> replies = client.received.stream()
-                    .filter(ServerMessage.Reply.class::isInstance)
-                    .map(ServerMessage.Reply.class::cast)
-                    .toList();
+            List<ServerMessage.Reply> replies = client.replies();
             assertThat(replies)
                     .as("seed %d", seed)
                     .extracting(ServerMessage.Reply::xid)
@@ -114,32 +93,29 @@ class ReplicaTest {
 
     @Test
     void reconnectingFollowerKeepsCommittedTxnsThatTheLeaderHasNotFlushed() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         ensemble.stuckDisks.add(3L);
         client.create("/kept", 0);
         await(client);
         Zxid kept = ensemble.server(1).disk.last();
         ensemble.isolate(2);
         ensemble.heal();
-        assertThat(ensemble.runUntil(() -> !ensemble.allServe(), 5)).isTrue();
+        ensemble.await(() -> !ensemble.allServe(), 5);
         BooleanSupplier hasTruncated = () -> ensemble.server(2).disk.last().value() < kept.value();
-        assertThat(ensemble.runUntil(() -> hasTruncated.getAsBoolean() || ensemble.allServe(), 1))
-                .isTrue();
+        ensemble.await(() -> hasTruncated.getAsBoolean() || ensemble.allServe(), 1);
         assertThat(hasTruncated.getAsBoolean())
                 .as("the server that held %s beside server 1 gives it up", kept)
                 .isFalse();
         ensemble.stuckDisks.clear();
         ensemble.run(300);
-        assertThat(ensemble.server(3).running().tree().find("/kept")).isNotNull();
+        assertThat(ensemble.tree(3).find("/kept")).isNotNull();
     }
 
     @Test
     void reconnectingFollowerServesOnlyWhenItsTxnsAreCommitted() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 3);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 3);
         ensemble.stuckDisks.add(1L);
         ensemble.stuckDisks.add(3L);
         client.create("/held", 0);
@@ -148,15 +124,13 @@ class ReplicaTest {
         assertThat(client.inFlight()).isEqualTo(1);
         ensemble.isolate(2);
         ensemble.heal();
-        assertThat(ensemble.runUntil(
-                        () -> !ensemble.server(2).running().status().serving(), 5))
-                .isTrue();
+        ensemble.await(() -> !ensemble.status(2).serving(), 5);
         ensemble.run(300);
         assertThat(ensemble.server(2).disk.last()).isEqualTo(held);
-        assertThat(ensemble.server(2).running().status().serving()).isFalse();
+        assertThat(ensemble.status(2).serving()).isFalse();
         ensemble.stuckDisks.remove(1L);
-        settle();
-        assertThat(ensemble.server(2).running().status().zxid()).isEqualTo(held);
+        ensemble.awaitAllServing();
+        assertThat(ensemble.status(2).zxid()).isEqualTo(held);
         ensemble.stuckDisks.clear();
         await(client);
         assertThat(client.acknowledged).containsExactly("/held");
@@ -164,9 +138,8 @@ class ReplicaTest {
 
     @Test
     void aFailedWriteTakesAZxidLikeAnyOther() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 3);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 3);
         client.send(new Request.Delete("/none", -1));
         ensemble.run(300);
         ServerMessage.Reply reply = (ServerMessage.Reply) client.received.getLast();
@@ -176,9 +149,8 @@ class ReplicaTest {
 
     @Test
     void onlyAMalformedMultiConsumesAZxid() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         for (OpCode op : List.of(OpCode.CREATE, OpCode.MULTI, OpCode.GET_DATA)) {
             int xid = client.send(new Request.Malformed(op, "for a test"));
             ensemble.run(300);
@@ -187,26 +159,21 @@ class ReplicaTest {
                 assertThat(reply.error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
             });
         }
-        assertThat(client.received)
-                .filteredOn(ServerMessage.Reply.class::isInstance)
-                .extracting(reply -> ((ServerMessage.Reply) reply).zxid().counter())
-                .containsExactly(1L, 2L, 2L);
+        assertThat(client.replies()).extracting(reply -> reply.zxid().counter()).containsExactly(1L, 2L, 2L);
     }
 
     @Test
     void malformedCredentialsCloseTheConnection() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         client.send(new Request.Malformed(OpCode.AUTH, "for a test"));
         assertThat(client.isConnected()).isFalse();
     }
 
     @Test
     void watchEventPrecedesRepliesThatShowTheChange() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         client.create("/a", 0);
         await(client);
         client.send(new Request.Watchable(OpCode.GET_DATA, "/a", true));
@@ -222,9 +189,8 @@ class ReplicaTest {
 
     @Test
     void watchesAreListedLocallyAndExpiriesOnTheLeader() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         client.create("/mine", 1);
         await(client);
         client.send(new Request.Watchable(OpCode.GET_DATA, "/mine", true));
@@ -248,31 +214,24 @@ class ReplicaTest {
 
     @Test
     void aSessionSurvivesTheLeaderAndItsEphemeralsWithIt() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         client.create("/mine", 1);
         await(client);
         ensemble.crash(3);
-        assertThat(ensemble.runUntil(() -> !client.isConnected() || ensemble.leader() != null, 20))
-                .isTrue();
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.leader() != null
-                                && ensemble.server(1).running().status().serving(),
-                        20))
-                .isTrue();
+        ensemble.await(() -> !client.isConnected() || ensemble.leader() != null, 20);
+        ensemble.await(() -> ensemble.leader() != null && ensemble.status(1).serving(), 20);
         client.connect(ensemble.server(1));
         ensemble.run(200);
         assertThat(client.isConnected()).isTrue();
         assertThat(client.expired).isZero();
-        assertThat(ensemble.server(1).running().status().counts().ephemerals()).isEqualTo(1);
+        assertThat(ensemble.status(1).counts().ephemerals()).isEqualTo(1);
     }
 
     @Test
     void nothingIsAnsweredAfterTheSessionHasBeenClosed() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         int close = client.send(new Request.Bare(OpCode.CLOSE_SESSION));
         client.send(new Request.Watchable(OpCode.EXISTS, "/", false));
         ensemble.run(500);
@@ -282,28 +241,24 @@ class ReplicaTest {
 
     @Test
     void expiredSessionAndItsEphemeralsAreRemovedOnAllServers() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         client.create("/mine", 1);
         await(client);
         ensemble.server(1).post(new Event.ClientDisconnected(new ConnectionId(-1)));
         ensemble.run(500);
-        assertThat(ensemble.server(2).running().status().counts().ephemerals()).isEqualTo(1);
+        assertThat(ensemble.status(2).counts().ephemerals()).isEqualTo(1);
         ensemble.run(3000);
         for (long id = 1; id <= 3; id++) {
-            assertThat(ensemble.server(id).running().status().counts().ephemerals())
-                    .isZero();
-            assertThat(ensemble.server(id).running().status().counts().sessions())
-                    .isZero();
+            assertThat(ensemble.status(id).counts().ephemerals()).isZero();
+            assertThat(ensemble.status(id).counts().sessions()).isZero();
         }
     }
 
     @Test
     void pausedLeaderReadsPingsBeforeItExpiresSessions() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 3);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 3);
         ensemble.sleep(1800);
         TestEnsemble.Server leader = ensemble.server(3);
         leader.post(new Event.Tick(ensemble.nowMillis() * 1_000_000, ensemble.nowMillis()));
@@ -318,9 +273,8 @@ class ReplicaTest {
 
     @Test
     void writeThroughTheSessionsPreviousServerIsRejected() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 1);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 1);
         TestClient moved = ensemble.client("c2");
         moved.session = client.session;
         moved.connect(ensemble.server(2));
@@ -337,9 +291,8 @@ class ReplicaTest {
 
     @Test
     void aWrongPasswordNeitherResumesASessionNorDisturbsIt() {
-        ensemble.startAll();
-        settle();
-        TestClient owner = connected("c", 1);
+        ensemble.startServing();
+        TestClient owner = ensemble.connectedClient("c", 1);
         ensemble.server(1)
                 .post(new Event.ClientHandshake(
                         new ConnectionId(999_999),
@@ -354,21 +307,18 @@ class ReplicaTest {
 
     @Test
     void aDeposedLeaderAnswersNoSync() {
-        ensemble.startAll();
-        settle();
-        TestClient behind = connected("b", 3);
+        ensemble.startServing();
+        TestClient behind = ensemble.connectedClient("b", 3);
         ensemble.isolate(3);
         int sync = behind.send(new Request.PathOnly(OpCode.SYNC, "/"));
         ensemble.run(2000);
-        assertThat(behind.received)
-                .noneMatch(message -> message instanceof ServerMessage.Reply reply && reply.xid() == sync);
+        assertThat(behind.replyTo(sync)).isEmpty();
     }
 
     @Test
     void uncommittedTxnsAreTruncatedWhenTheOldLeaderReturns() {
-        ensemble.startAll();
-        settle();
-        TestClient client = connected("c", 3);
+        ensemble.startServing();
+        TestClient client = ensemble.connectedClient("c", 3);
         client.create("/kept", 0);
         await(client);
         ensemble.run(300);
@@ -377,12 +327,12 @@ class ReplicaTest {
         ensemble.run(100);
         ensemble.crash(3);
         ensemble.heal();
-        assertThat(ensemble.runUntil(() -> ensemble.leader() != null, 20)).isTrue();
-        TestClient other = connected("o", 2);
+        ensemble.await(() -> ensemble.leader() != null, 20);
+        TestClient other = ensemble.connectedClient("o", 2);
         other.create("/new", 0);
         await(other);
         ensemble.start(3);
-        settle();
+        ensemble.awaitAllServing();
         ensemble.run(500);
         assertThat(ensemble.server(3).disk.recover().tree().find("/orphan")).isNull();
         assertThat(ensemble.server(3).disk.recover().tree().find("/new")).isNotNull();
@@ -395,20 +345,13 @@ class ReplicaTest {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
         long began = alone.nowMillis();
         alone.startAll();
-        SessionId first = connected(alone);
+        alone.await(alone::allServe, 10);
+        SessionId first = alone.connectedClient("first", 1).session;
         alone.crash(1);
         alone.sleep((int) (began - alone.nowMillis()));
         alone.start(1);
-        assertThat(connected(alone).value()).isGreaterThan(first.value() + 0xFFFF);
-    }
-
-    private static SessionId connected(TestEnsemble alone) {
-        TestClient client = new TestClient("c");
-        alone.onSendToClient = say -> client.onMessage(say.message());
-        assertThat(alone.runUntil(alone::allServe, 10)).isTrue();
-        client.connect(alone.server(1));
-        assertThat(alone.runUntil(client::isConnected, 10)).isTrue();
-        return client.session;
+        alone.await(alone::allServe, 10);
+        assertThat(alone.connectedClient("second", 1).session.value()).isGreaterThan(first.value() + 0xFFFF);
     }
 
     /// An accepted epoch can be far ahead after a failed election, or because its file is corrupt.
@@ -416,9 +359,8 @@ class ReplicaTest {
     void leaderRemembersTheAcceptedEpochThatMadeItStepDown() {
         for (int seed = 0; seed < 50; seed++) {
             TestEnsemble one = new TestEnsemble(3, new Random(seed));
-            one.startAll();
-            assertThat(one.runUntil(one::allServe, 20)).isTrue();
-            long leader = Objects.requireNonNull(one.leader()).id.value();
+            one.startServing();
+            long leader = one.leaderId();
             long follower = leader == 1 ? 2 : 1;
             int established = one.leaders.size();
             one.crash(follower);

@@ -20,38 +20,24 @@ class RestorationTest {
 
     private TestEnsemble ensemble = new TestEnsemble(1, new Random(3));
 
-    private TestClient connected(String name, long to) {
-        TestClient client = ensemble.client(name);
-        connect(client, to);
-        assertThat(client.isConnected()).isTrue();
-        return client;
-    }
-
     /// Connects and waits until the session is accepted or reported as expired.
     private void connect(TestClient client, long to) {
         int received = client.received.size();
         client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(() -> client.received.size() > received, 5))
-                .isTrue();
+        ensemble.await(() -> client.received.size() > received, 5);
     }
 
     private void create(TestClient client, String path, int flags) {
         client.create(path, flags);
-        assertThat(ensemble.runUntil(() -> client.inFlight() == 0, 5)).isTrue();
+        ensemble.await(() -> client.inFlight() == 0, 5);
     }
 
     private Tree tree(long server) {
-        return ensemble.server(server).running().tree();
+        return ensemble.tree(server);
     }
 
     private void restore(long server, Tree tree) {
         ensemble.server(server).post(new Event.RestoreRequested(tree));
-    }
-
-    private void settle() {
-        assertThat(ensemble.runUntil(ensemble::allServe, 20))
-                .as("all serve:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
     }
 
     private static List<String> children(Tree tree) {
@@ -64,9 +50,8 @@ class RestorationTest {
 
     @Test
     void restoreDiscardsLaterWritesAndGetsTheHighestZxid() {
-        ensemble.startAll();
-        settle();
-        TestClient writer = connected("writer", 1);
+        ensemble.startServing();
+        TestClient writer = ensemble.connectedClient("writer", 1);
         create(writer, "/kept", 0);
         Tree before = tree(1);
         create(writer, "/lost", 0);
@@ -76,33 +61,32 @@ class RestorationTest {
         assertThat(writer.isConnected())
                 .as("no client is served during the restore")
                 .isFalse();
-        settle();
+        ensemble.awaitAllServing();
         assertThat(children(tree(1))).containsExactly("/kept");
         assertThat(tree(1).digest()).isEqualTo(before.digest());
         assertThat(tree(1).zxid()).as("zxids do not go back").isGreaterThan(last);
 
         ensemble.crash(1);
         ensemble.start(1);
-        settle();
+        ensemble.awaitAllServing();
         assertThat(children(tree(1))).as("after a restart").containsExactly("/kept");
     }
 
     @Test
     void sessionsSurviveUnlessTheirEphemeralsChange() {
-        ensemble.startAll();
-        settle();
-        TestClient keeper = connected("keeper", 1);
+        ensemble.startServing();
+        TestClient keeper = ensemble.connectedClient("keeper", 1);
         create(keeper, "/lock", EPHEMERAL);
-        TestClient releaser = connected("releaser", 1);
+        TestClient releaser = ensemble.connectedClient("releaser", 1);
         create(releaser, "/released", EPHEMERAL);
         Tree before = tree(1);
         releaser.send(new Request.Delete("/released", -1));
-        TestClient newcomer = connected("newcomer", 1);
-        TestClient locker = connected("locker", 1);
+        TestClient newcomer = ensemble.connectedClient("newcomer", 1);
+        TestClient locker = ensemble.connectedClient("locker", 1);
         create(locker, "/taken", EPHEMERAL);
 
         restore(1, before);
-        settle();
+        ensemble.awaitAllServing();
         for (TestClient client : List.of(keeper, releaser, newcomer, locker)) {
             connect(client, 1);
         }
@@ -117,16 +101,15 @@ class RestorationTest {
 
     @Test
     void watchesFireAfterARestore() {
-        ensemble.startAll();
-        settle();
-        TestClient watcher = connected("watcher", 1);
+        ensemble.startServing();
+        TestClient watcher = ensemble.connectedClient("watcher", 1);
         create(watcher, "/config", 0);
         Tree before = tree(1);
         create(watcher, "/other", 0);
         long seen = tree(1).zxid().value();
 
         restore(1, before);
-        settle();
+        ensemble.awaitAllServing();
         connect(watcher, 1);
         watcher.send(new Request.SetWatches(
                 OpCode.SET_WATCHES, seen, List.of("/config"), List.of(), List.of("/config"), List.of(), List.of()));
@@ -139,11 +122,10 @@ class RestorationTest {
     @Test
     void aLeaderBringsTheWholeEnsembleToTheRestoredState() {
         ensemble = new TestEnsemble(3, new Random(5));
-        ensemble.startAll();
-        settle();
-        TestClient writer = connected("writer", 1);
+        ensemble.startServing();
+        TestClient writer = ensemble.connectedClient("writer", 1);
         create(writer, "/kept", 0);
-        long leader = Objects.requireNonNull(ensemble.leader()).id.value();
+        long leader = ensemble.leaderId();
         Tree before = tree(leader);
         create(writer, "/lost", 0);
 
@@ -165,24 +147,22 @@ class RestorationTest {
     @Test
     void failedRestoreDoesNotReappear() {
         ensemble = new TestEnsemble(3, new Random(5));
-        ensemble.startAll();
-        settle();
-        TestClient writer = connected("writer", 1);
+        ensemble.startServing();
+        TestClient writer = ensemble.connectedClient("writer", 1);
         create(writer, "/kept", 0);
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         assertThat(leader.id.value()).isNotEqualTo(1);
         leader.post(new Event.RestoreRequested(Tree.initial().withZxid(Zxid.of(9, 1))));
-        assertThat(ensemble.runUntil(leader.disk::isIdle, 5)).isTrue();
+        ensemble.await(leader.disk::isIdle, 5);
         assertThat(children(leader.disk.base())).isEmpty();
         ensemble.crash(leader.id.value());
-        assertThat(ensemble.runUntil(() -> ensemble.leader() != null, 20)).isTrue();
-        assertThat(ensemble.runUntil(() -> ensemble.server(1).running().status().serving(), 20))
-                .isTrue();
+        ensemble.await(() -> ensemble.leader() != null, 20);
+        ensemble.await(() -> ensemble.status(1).serving(), 20);
         connect(writer, 1);
         create(writer, "/since", 0);
 
         ensemble.start(leader.id.value());
-        settle();
+        ensemble.awaitAllServing();
         for (long server = 1; server <= 3; server++) {
             assertThat(children(tree(server))).containsExactly("/kept", "/since");
         }
@@ -191,11 +171,10 @@ class RestorationTest {
     @Test
     void followerRejectsARestore() {
         ensemble = new TestEnsemble(3, new Random(5));
-        ensemble.startAll();
-        settle();
-        TestClient writer = connected("writer", 1);
+        ensemble.startServing();
+        TestClient writer = ensemble.connectedClient("writer", 1);
         create(writer, "/kept", 0);
-        long leader = Objects.requireNonNull(ensemble.leader()).id.value();
+        long leader = ensemble.leaderId();
         restore(leader == 1 ? 2 : 1, Tree.initial());
         ensemble.run(500);
         assertThat(children(tree(leader))).containsExactly("/kept");

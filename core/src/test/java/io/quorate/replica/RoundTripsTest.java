@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.ServerMessage;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.Random;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,38 +14,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Counts the one-way network trips between servers that a request needs. They dominate the latency if the
 /// servers are far apart.
 final class RoundTripsTest {
-    private final TestClient client = new TestClient("a");
-
     /// The last server is an observer, and the one before it leads.
-    private static EnsembleConfig config(int voters) {
-        var members = new TreeMap<>(TestEnsemble.participants(voters).members());
-        Member observer = TestEnsemble.member(voters + 1, Member.Role.OBSERVER);
-        members.put(observer.server(), observer);
-        return new EnsembleConfig(members, 0);
-    }
-
-    private TestEnsemble connect(int voters, int server) {
-        var ensemble = new TestEnsemble(config(voters), new Random(1));
-        ensemble.onSendToClient = send -> {
-            if (client.usesConnection(send.connection())) {
-                client.onMessage(send.message());
-            }
-        };
+    private static TestEnsemble connect(int voters, int server) {
+        var ensemble = new TestEnsemble(TestConfigs.withObservers(voters, 1), new Random(1));
         ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 30)).isTrue();
+        ensemble.await(ensemble::allServe, 30);
         ensemble.run(1000);
-        client.connect(ensemble.server(server));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        ensemble.connectedClient("a", server);
         ensemble.run(100);
         return ensemble;
     }
 
-    private int tripsOf(Request request, TestEnsemble ensemble) {
+    private static int tripsOf(Request request, TestEnsemble ensemble) {
+        TestClient client = ensemble.clients.getFirst();
         int xid = client.send(request);
-        return ensemble.tripsUntil(
-                () -> client.received.stream()
-                        .anyMatch(message -> message instanceof ServerMessage.Reply reply && reply.xid() == xid),
-                20);
+        return ensemble.tripsUntil(() -> client.replyTo(xid).isPresent(), 20);
     }
 
     @ParameterizedTest

@@ -7,11 +7,11 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -60,11 +60,12 @@ final class ScenarioCommands {
     }
 
     private void createEnsemble(List<String> arguments) {
-        EnsembleConfig config = TestEnsemble.participants(Integer.parseInt(arguments.getFirst()));
+        EnsembleConfig config = TestConfigs.participants(Integer.parseInt(arguments.getFirst()));
         boolean reconfigEnabled = false;
         for (String option : arguments.subList(1, arguments.size())) {
             switch (option) {
-                case "with-observer" -> config = with(config, config.members().size() + 1, Member.Role.OBSERVER);
+                case "with-observer" ->
+                    config = TestConfigs.with(config, config.members().size() + 1, Member.Role.OBSERVER);
                 case "with-reconfig" -> reconfigEnabled = true;
                 default -> throw new IllegalArgumentException("unknown option: " + option);
             }
@@ -80,22 +81,16 @@ final class ScenarioCommands {
         }
     }
 
-    private static EnsembleConfig with(EnsembleConfig config, long id, Member.Role role) {
-        SortedMap<ServerId, Member> members = new TreeMap<>(config.members());
-        members.putIfAbsent(new ServerId(id), TestEnsemble.member(id, role));
-        return new EnsembleConfig(members, 0);
-    }
-
     /// A server that is not a member yet starts with a configuration that lists the members and itself.
     private void start(long id) {
-        ensemble.start(id, with(ensemble.config, id, Member.Role.PARTICIPANT));
+        boolean isMember = ensemble.config.member(new ServerId(id)) != null;
+        ensemble.start(id, isMember ? ensemble.config : TestConfigs.with(ensemble.config, id, Member.Role.PARTICIPANT));
     }
 
     /// The process ends, so its peers and clients see their connections close.
     private void crash(long id) {
         ensemble.crash(id);
         transcript.onCrash(ensemble.server(id));
-        clients.values().forEach(client -> client.onServerCrash(ensemble.server(id)));
         ensemble.servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(id))));
     }
 
@@ -118,8 +113,7 @@ final class ScenarioCommands {
     }
 
     private static String serverLine(String id) {
-        Member member = TestEnsemble.member(Long.parseLong(id), Member.Role.PARTICIPANT);
-        return "server." + id + "=" + member.specification();
+        return TestConfigs.serverLine(Long.parseLong(id), Member.Role.PARTICIPANT);
     }
 
     /// Connected clients keep their sessions alive with pings.

@@ -7,11 +7,9 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.Objects;
 import java.util.Random;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,22 +22,22 @@ final class StalledDiskTest {
     private static final int SLACK_MILLIS = 20;
 
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
-    private final TestClient client = new TestClient("c");
+    private TestClient client = ensemble.client("c");
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void aLeaderGivesUpAndStaysOutOfElectionsUntilItsDiskIsBack(int seed) {
         ensemble = new TestEnsemble(3, new Random(seed));
         startWithClientAt(1);
-        long leader = leader();
+        long leader = ensemble.leaderId();
 
         stallAndWrite(leader);
-        assertThat(status(leader).serving()).isFalse();
-        assertThat(status(leader).leader()).isNull();
+        assertThat(ensemble.status(leader).serving()).isFalse();
+        assertThat(ensemble.status(leader).leader()).isNull();
         ensemble.trace.clear();
         ensemble.run(5_000);
-        assertThat(leader()).isNotEqualTo(leader);
-        assertThat(status(leader).state()).isEqualTo(ServerState.LOOKING);
+        assertThat(ensemble.leaderId()).isNotEqualTo(leader);
+        assertThat(ensemble.status(leader).state()).isEqualTo(ServerState.LOOKING);
         assertThat(ensemble.trace).noneMatch(line -> line.contains("follows " + leader));
 
         resume();
@@ -50,7 +48,7 @@ final class StalledDiskTest {
     @Test
     void aFormerLeaderDoesNotClaimToLead() {
         startWithClientAt(1);
-        long leader = leader();
+        long leader = ensemble.leaderId();
         stallAndWrite(leader);
 
         Effects effects = new Effects();
@@ -62,18 +60,15 @@ final class StalledDiskTest {
     @ParameterizedTest
     @ValueSource(longs = {2, 4})
     void aFollowerOrAnObserverStopsServing(long learner) {
-        TreeMap<ServerId, Member> members =
-                new TreeMap<>(TestEnsemble.participants(3).members());
-        members.put(new ServerId(4), TestEnsemble.member(4, Member.Role.OBSERVER));
-        ensemble = new TestEnsemble(new EnsembleConfig(members, 0), new Random(1));
+        ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), new Random(1));
         startWithClientAt(1);
-        long epoch = status(1).epoch();
+        long epoch = ensemble.status(1).epoch();
 
         stallAndWrite(learner);
-        assertThat(status(learner).serving()).isFalse();
+        assertThat(ensemble.status(learner).serving()).isFalse();
 
         resume();
-        assertThat(status(1).epoch()).isEqualTo(epoch);
+        assertThat(ensemble.status(1).epoch()).isEqualTo(epoch);
     }
 
     @Test
@@ -82,20 +77,19 @@ final class StalledDiskTest {
         startWithClientAt(1);
 
         stallAndWrite(1);
-        assertThat(status(1).serving()).isFalse();
+        assertThat(ensemble.status(1).serving()).isFalse();
         ensemble.run(10_000);
 
         resume();
-        assertThat(ensemble.server(1).running().tree().sessions().get(client.session))
-                .isNotNull();
+        assertThat(ensemble.tree(1).sessions().get(client.session)).isNotNull();
     }
 
     /// The leader falls further and further behind its followers, but each flush completes within `syncLimit`.
     @Test
     void aSlowDiskCausesNoElection() {
         startWithClientAt(1);
-        TestEnsemble.Server leader = ensemble.server(leader());
-        long epoch = status(1).epoch();
+        TestEnsemble.Server leader = ensemble.server(ensemble.leaderId());
+        long epoch = ensemble.status(1).epoch();
         ensemble.stuckDisks.add(leader.id.value());
 
         for (int i = 0; i < 20; i++) {
@@ -107,7 +101,7 @@ final class StalledDiskTest {
 
         assertThat(client.acknowledged).hasSize(40);
         assertThat(ensemble.allServe()).isTrue();
-        assertThat(status(1).epoch()).isEqualTo(epoch);
+        assertThat(ensemble.status(1).epoch()).isEqualTo(epoch);
     }
 
     /// After a pause, the tick arrives before the disk's completion.
@@ -124,11 +118,8 @@ final class StalledDiskTest {
     }
 
     private void startWithClientAt(long server) {
-        ensemble.onSendToClient = say -> client.onMessage(say.message());
-        ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        client.connect(ensemble.server(server));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        ensemble.startServing();
+        client = ensemble.connectedClient("c", server);
         ensemble.run(SLACK_MILLIS);
     }
 
@@ -140,20 +131,12 @@ final class StalledDiskTest {
 
     private void resume() {
         ensemble.stuckDisks.clear();
-        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        ensemble.awaitAllServing();
         assertThat(ensemble.servers.values())
                 .allMatch(server -> server.running().tree().find("/written") != null);
     }
 
     private static ElectionNotification looking(long server) {
         return new ElectionNotification(ServerState.LOOKING, new Vote(new ServerId(server), Zxid.ZERO, 9, 1), 2, "", 0);
-    }
-
-    private long leader() {
-        return Objects.requireNonNull(ensemble.leader()).id.value();
-    }
-
-    private Status status(long server) {
-        return ensemble.server(server).running().status();
     }
 }

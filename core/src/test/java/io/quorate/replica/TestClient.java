@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A client that creates znodes and records which creates were acknowledged.
@@ -114,8 +115,25 @@ final class TestClient {
         }
     }
 
+    List<ServerMessage.Reply> replies() {
+        return received.stream()
+                .filter(ServerMessage.Reply.class::isInstance)
+                .map(ServerMessage.Reply.class::cast)
+                .toList();
+    }
+
+    Optional<ServerMessage.Reply> replyTo(int requestXid) {
+        return replies().stream().filter(reply -> reply.xid() == requestXid).findFirst();
+    }
+
     int inFlight() {
         return inFlight.size();
+    }
+
+    void createMany(int count) {
+        for (int i = 0; i < count; i++) {
+            create();
+        }
     }
 
     void create() {

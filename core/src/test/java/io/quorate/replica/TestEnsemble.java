@@ -1,33 +1,40 @@
 package io.quorate.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteSettings;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.roles.Replica;
+import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Several replicas in one thread, with a network, disks and time that a seed controls. Each channel delivers in
@@ -76,15 +83,15 @@ final class TestEnsemble {
     record Reported<T extends Effect.Report>(long atMillis, ServerId server, T report) {}
 
     final Map<Long, Server> servers = new TreeMap<>();
+    final List<TestClient> clients = new ArrayList<>();
     final EnsembleConfig config;
     final List<String> trace = new ArrayList<>();
     final Map<Long, ServerId> leaders = new HashMap<>();
     BiConsumer<Server, Event> onEvent = (_, _) -> {};
     BiConsumer<Server, Effect> onEffect = (_, _) -> {};
     Consumer<Server> onStep = _ -> {};
-    Consumer<Effect.SendToClient> onSendToClient = _ -> {};
-    Consumer<Effect.CloseConnection> onCloseConnection = _ -> {};
     Consumer<Effect.EvaluateSaslToken> onSaslToken = _ -> {};
+    final List<DisconnectReason> closeReasons = new ArrayList<>();
     final List<ConnectionId> endedSaslExchanges = new ArrayList<>();
     int snapCount = 100_000;
     int recentTxns = 500;
@@ -134,27 +141,13 @@ final class TestEnsemble {
     private long nextLink;
 
     TestEnsemble(int size, RandomGenerator random) {
-        this(participants(size), random);
+        this(TestConfigs.participants(size), random);
     }
 
     TestEnsemble(EnsembleConfig config, RandomGenerator random) {
         this.random = random;
         this.config = config;
         config.members().keySet().forEach(server -> servers.put(server.value(), new Server(server.value())));
-    }
-
-    static EnsembleConfig participants(int size) {
-        SortedMap<ServerId, Member> members = new TreeMap<>();
-        for (long i = 1; i <= size; i++) {
-            ServerId server = new ServerId(i);
-            members.put(server, member(i, Member.Role.PARTICIPANT));
-        }
-        return new EnsembleConfig(members, 0);
-    }
-
-    static Member member(long id, Member.Role role) {
-        return new Member(
-                new ServerId(id), "127.0.0.1", (int) (2880 + id), (int) (3880 + id), role, "127.0.0.1:" + (2180 + id));
     }
 
     Server server(long id) {
@@ -164,17 +157,42 @@ final class TestEnsemble {
     /// Creates a client that receives this ensemble's replies and notices when its connection is closed.
     TestClient client(String name) {
         TestClient client = new TestClient(name);
-        onSendToClient = onSendToClient.andThen(send -> {
-            if (client.usesConnection(send.connection())) {
-                client.onMessage(send.message());
-            }
-        });
-        onCloseConnection = onCloseConnection.andThen(closeConnection -> {
-            if (client.usesConnection(closeConnection.connection())) {
-                client.onConnectionLost();
-            }
-        });
+        clients.add(client);
         return client;
+    }
+
+    TestClient connectedClient(String name, long to) {
+        TestClient client = client(name);
+        connect(client, to);
+        return client;
+    }
+
+    void connect(TestClient client, long to) {
+        client.connect(server(to));
+        await(client::isConnected, 5);
+    }
+
+    /// Sends a request and runs until its reply has arrived.
+    ServerMessage.Reply call(TestClient client, Request request) {
+        int xid = client.send(request);
+        await(() -> client.replyTo(xid).isPresent(), 5);
+        return client.replyTo(xid).orElseThrow();
+    }
+
+    Status status(long id) {
+        return server(id).running().status();
+    }
+
+    Tree tree(long id) {
+        return server(id).running().tree();
+    }
+
+    static <T> boolean agree(Collection<T> servers, Function<T, ?> property) {
+        return servers.stream().map(property).distinct().count() == 1;
+    }
+
+    String traceTail() {
+        return String.join("\n", trace.subList(Math.max(0, trace.size() - 200), trace.size()));
     }
 
     <T extends Effect.Report> List<Reported<T>> reports(Class<T> type) {
@@ -240,12 +258,23 @@ final class TestEnsemble {
         servers.keySet().forEach(this::start);
     }
 
+    /// Starts all servers and runs until they serve.
+    void startServing() {
+        startAll();
+        awaitAllServing();
+    }
+
+    void startCrashedServers() {
+        servers.keySet().stream().filter(id -> server(id).replica == null).forEach(this::start);
+    }
+
     void crash(long id) {
         Server server = server(id);
         server.replica = null;
         server.acceptsLearners = false;
         server.acceptsObservers = false;
         server.disk.crash();
+        clients.forEach(client -> client.onServerCrash(server));
         links.keySet().stream().filter(end -> end.server() == server).toList().forEach(this::breakLink);
     }
 
@@ -267,17 +296,35 @@ final class TestEnsemble {
     @Nullable
     Server leader() {
         return servers.values().stream()
-                .filter(server -> server.replica != null
-                        && server.replica.status().serving()
-                        && server.replica.status().state() == ServerState.LEADING)
+                .filter(server ->
+                        serves(server.id.value()) && server.running().status().state() == ServerState.LEADING)
                 .findFirst()
                 .orElse(null);
     }
 
+    long leaderId() {
+        return Objects.requireNonNull(leader(), "there is no leader").id.value();
+    }
+
+    boolean leads(long id) {
+        return leader() == server(id);
+    }
+
+    boolean serves(long id) {
+        return server(id).replica != null && status(id).serving();
+    }
+
     boolean allServe() {
-        return servers.values().stream()
-                .allMatch(server ->
-                        server.replica != null && server.replica.status().serving());
+        return servers.keySet().stream().allMatch(this::serves);
+    }
+
+    void awaitAllServing() {
+        await(this::allServe, 20);
+    }
+
+    /// Like {@link #runUntil}, but fails with the end of the trace if the time runs out.
+    void await(BooleanSupplier done, int seconds) {
+        assertThat(runUntil(done, seconds)).as(this::traceTail).isTrue();
     }
 
     /// Runs until `done`, for at most `seconds` of simulated time.
@@ -374,8 +421,12 @@ final class TestEnsemble {
         for (Effect effect : effects) {
             onEffect.accept(server, effect);
             switch (effect) {
-                case Effect.SendToClient send -> onSendToClient.accept(send);
-                case Effect.CloseConnection closeConnection -> onCloseConnection.accept(closeConnection);
+                case Effect.SendToClient send ->
+                    clientsOn(send.connection()).forEach(client -> client.onMessage(send.message()));
+                case Effect.CloseConnection close -> {
+                    closeReasons.add(close.reason());
+                    clientsOn(close.connection()).forEach(TestClient::onConnectionLost);
+                }
                 case Effect.EvaluateSaslToken negotiate -> onSaslToken.accept(negotiate);
                 case Effect.EndSaslExchange(ConnectionId connection) -> endedSaslExchanges.add(connection);
                 case Effect.SendNotification(ServerId to, var notification) -> {
@@ -418,6 +469,10 @@ final class TestEnsemble {
                 case Effect.Report report -> report(server, report);
             }
         }
+    }
+
+    private Stream<TestClient> clientsOn(ConnectionId connection) {
+        return clients.stream().filter(client -> client.usesConnection(connection));
     }
 
     /// Delivers the result of a background thread in a later step.
@@ -521,7 +576,7 @@ final class TestEnsemble {
         });
     }
 
-    private void deliver(Server from, LinkId link, java.util.function.Function<LinkId, Event> event) {
+    private void deliver(Server from, LinkId link, Function<LinkId, Event> event) {
         End near = new End(from, from.incarnation, link);
         End far = links.get(near);
         if (far != null && !mute.contains(from.id.value())) {

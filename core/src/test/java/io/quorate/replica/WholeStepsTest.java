@@ -4,16 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
-import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
-import java.util.ArrayList;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Random;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,10 +28,8 @@ class WholeStepsTest {
         TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
         ensemble.service = linearizable(NewSessions.GLOBAL);
         ensemble.startAll();
-        assertThat(ensemble.runUntil(ensemble::allServe, 5)).isTrue();
-        TestClient client = ensemble.client("c");
-        client.connect(ensemble.server(1));
-        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        ensemble.await(ensemble::allServe, 5);
+        TestClient client = ensemble.connectedClient("c", 1);
         for (Request request : List.of(SYNC, READ)) {
             int xid = client.send(request);
             assertThat(client.received.getLast())
@@ -53,7 +46,7 @@ class WholeStepsTest {
     void aStepLeavesNothingToTheNext(int voters, int observers, NewSessions sessions) {
         for (int seed = 0; seed < 30; seed++) {
             Random random = new Random(seed);
-            TestEnsemble ensemble = new TestEnsemble(config(voters, observers), random);
+            TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), random);
             ensemble.service = linearizable(sessions);
             ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
             ensemble.recentTxns = 5 + random.nextInt(40);
@@ -73,24 +66,14 @@ class WholeStepsTest {
         }
     }
 
-    private static EnsembleConfig config(int voters, int observers) {
-        SortedMap<ServerId, Member> members =
-                new TreeMap<>(TestEnsemble.participants(voters).members());
-        for (long id = voters + 1L; id <= voters + observers; id++) {
-            members.put(new ServerId(id), TestEnsemble.member(id, Member.Role.OBSERVER));
-        }
-        return new EnsembleConfig(members, 0);
-    }
-
     private static void run(TestEnsemble ensemble, Random random) {
-        List<TestClient> clients = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            clients.add(ensemble.client("c" + i));
+            ensemble.client("c" + i);
         }
         ensemble.startAll();
         for (int i = 0; i < 4000; i++) {
             ensemble.step();
-            TestClient client = clients.get(random.nextInt(clients.size()));
+            TestClient client = ensemble.clients.get(random.nextInt(ensemble.clients.size()));
             long randomId = 1L + random.nextInt(ensemble.servers.size());
             int roll = random.nextInt(1000);
             if (roll < 2) {

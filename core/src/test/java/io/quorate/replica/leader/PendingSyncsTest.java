@@ -7,30 +7,20 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import io.quorate.zab.quorum.Configurations;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// Server 3 leads, 1 and 2 follow.
 class PendingSyncsTest {
     private static final Zxid LAST = Zxid.of(1, 7);
 
-    private final PendingSyncs syncs = new PendingSyncs(PendingSyncsTest::ensemble, new ServerId(3));
+    private final PendingSyncs syncs =
+            new PendingSyncs(() -> Configurations.of(TestConfigs.participants(3)), new ServerId(3));
     private final List<Learner> learners = new ArrayList<>();
-
-    private static Configurations ensemble() {
-        TreeMap<ServerId, Member> members = new TreeMap<>();
-        for (int id = 1; id <= 3; id++) {
-            ServerId server = new ServerId(id);
-            members.put(server, new Member(server, "127.0.0.1", 0, 0, Member.Role.PARTICIPANT, null));
-        }
-        return Configurations.of(new EnsembleConfig(members, 0));
-    }
 
     private Learner follower(int server, int link) {
         return learner(false, server, link);

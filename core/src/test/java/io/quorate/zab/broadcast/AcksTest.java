@@ -5,24 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import io.quorate.zab.quorum.TestConfigs;
 import org.junit.jupiter.api.Test;
 
 class AcksTest {
+    private static final EnsembleConfig FIVE = TestConfigs.participants(5);
+
     private final Acks acks = new Acks();
 
     @Test
     void quorumZxidIsTheHighestThatAMajorityAcknowledged() {
-        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
+        assertThat(acks.ackedByQuorum(FIVE)).isEqualTo(Zxid.UNKNOWN);
         acks.onAck(new ServerId(1), Zxid.of(1, 5));
         acks.onAck(new ServerId(2), Zxid.of(1, 9));
-        assertThat(acks.ackedByQuorum(config())).as("two of five").isEqualTo(Zxid.UNKNOWN);
+        assertThat(acks.ackedByQuorum(FIVE)).as("two of five").isEqualTo(Zxid.UNKNOWN);
         acks.onAck(new ServerId(3), Zxid.of(1, 3));
-        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.of(1, 3));
+        assertThat(acks.ackedByQuorum(FIVE)).isEqualTo(Zxid.of(1, 3));
         acks.onAck(new ServerId(4), Zxid.of(1, 8));
-        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.of(1, 5));
+        assertThat(acks.ackedByQuorum(FIVE)).isEqualTo(Zxid.of(1, 5));
     }
 
     @Test
@@ -30,7 +30,7 @@ class AcksTest {
         acks.onAck(new ServerId(1), Zxid.of(1, 5));
         acks.onAck(new ServerId(2), Zxid.of(1, 5));
         acks.onAck(new ServerId(77), Zxid.of(1, 5));
-        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
+        assertThat(acks.ackedByQuorum(FIVE)).isEqualTo(Zxid.UNKNOWN);
     }
 
     @Test
@@ -39,15 +39,6 @@ class AcksTest {
             acks.onAck(new ServerId(i), Zxid.of(1, 5));
         }
         acks.remove(new ServerId(2));
-        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
-    }
-
-    private static EnsembleConfig config() {
-        SortedMap<ServerId, Member> members = new TreeMap<>();
-        for (int i = 1; i <= 5; i++) {
-            ServerId server = new ServerId(i);
-            members.put(server, new Member(server, "127.0.0.1", 2880 + i, 3880 + i, Member.Role.PARTICIPANT, null));
-        }
-        return new EnsembleConfig(members, 0);
+        assertThat(acks.ackedByQuorum(FIVE)).isEqualTo(Zxid.UNKNOWN);
     }
 }

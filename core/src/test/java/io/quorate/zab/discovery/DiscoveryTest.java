@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class DiscoveryTest {
-    private final Discovery discovery = new Discovery(config(), id(1), 4, 3, Zxid.of(3, 7));
+    private final Discovery discovery = new Discovery(TestConfigs.withObservers(3, 1), id(1), 4, 3, Zxid.of(3, 7));
 
     @Test
     void newEpochExceedsTheAcceptedEpochsOfAQuorum() {
@@ -61,14 +58,5 @@ class DiscoveryTest {
 
     private static ServerId id(long id) {
         return new ServerId(id);
-    }
-
-    private static EnsembleConfig config() {
-        SortedMap<ServerId, Member> members = new TreeMap<>();
-        for (int i = 1; i <= 4; i++) {
-            Member.Role role = i == 4 ? Member.Role.OBSERVER : Member.Role.PARTICIPANT;
-            members.put(id(i), new Member(id(i), "127.0.0.1", 2880 + i, 3880 + i, role, null));
-        }
-        return new EnsembleConfig(members, 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.zab.election;
 
+import static io.quorate.zab.quorum.TestConfigs.participants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Sentence;
@@ -10,14 +11,12 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.WeightedGroups;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +37,7 @@ class ElectionTest {
 
     @Test
     void ofFiveFreshServersStartedOneByOneTheThirdLeads() {
-        EnsembleConfig five = ensemble(5);
+        EnsembleConfig five = participants(5);
 
         start(1, five, Zxid.ZERO, 0);
         pass(5);
@@ -68,7 +67,7 @@ class ElectionTest {
 
     @Test
     void theLargerHistoryWinsOverTheLargerId() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         start(1, three, Zxid.of(1, 9), 1);
         start(2, three, Zxid.of(1, 7), 1);
         start(3, three, Zxid.of(1, 8), 1);
@@ -79,7 +78,7 @@ class ElectionTest {
 
     @Test
     void theLaterEpochWinsOverTheLargerHistory() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         start(1, three, Zxid.of(1, 3), 2);
         start(2, three, Zxid.of(1, 9), 1);
         start(3, three, Zxid.of(1, 9), 1);
@@ -89,7 +88,7 @@ class ElectionTest {
 
     @Test
     void oneServerOfThreeNeverDecides() {
-        start(1, ensemble(3), Zxid.ZERO, 0);
+        start(1, participants(3), Zxid.ZERO, 0);
         pass(120);
         assertThat(state(1)).isEqualTo(ServerState.LOOKING);
     }
@@ -102,7 +101,7 @@ class ElectionTest {
 
     @Test
     void majorityWaitsForABetterVoteUnlessAllHaveVoted() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         start(1, three, Zxid.ZERO, 0);
         start(2, three, Zxid.ZERO, 0);
         deliver();
@@ -117,7 +116,7 @@ class ElectionTest {
     /// For example, after the leader has crashed.
     @Test
     void votesOfDisconnectedServersAreNotAwaited() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         start(1, three, Zxid.ZERO, 0);
         start(2, three, Zxid.ZERO, 0);
         deliver();
@@ -130,7 +129,7 @@ class ElectionTest {
 
     @Test
     void aServerWithoutAHistoryThatWasNotDeclaredNewDoesNotVote() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         start(1, three, Zxid.UNKNOWN, 0);
         start(2, three, Zxid.ZERO, 0);
         pass(30);
@@ -146,7 +145,7 @@ class ElectionTest {
     /// A short-lived leader has truncated this server's log. Other servers still vote for its former zxid.
     @Test
     void voteForATruncatedZxidStartsANewRound() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         Election two = start(2, three, Zxid.of(1, 35), 1);
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
         two.onNotification(new ServerId(1), notification(ServerState.LOOKING, before), now);
@@ -162,7 +161,7 @@ class ElectionTest {
     void serverThatLostItsHistoryDoesNotLeadItsFormerFollowers() {
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
         for (Zxid left : List.of(Zxid.UNKNOWN, Zxid.ZERO, Zxid.of(1, 43))) {
-            Election one = start(1, ensemble(3), left, left.epoch() == 1 ? 1 : 0);
+            Election one = start(1, participants(3), left, left.epoch() == 1 ? 1 : 0);
             one.onNotification(new ServerId(2), notification(ServerState.FOLLOWING, before), now);
             one.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, before), now);
             assertThat(one.state()).as("with %s", left).isEqualTo(ServerState.LOOKING);
@@ -171,14 +170,14 @@ class ElectionTest {
 
     @Test
     void serverThatKeptItsHistoryLeadsItsFollowers() {
-        Election one = start(1, ensemble(3), Zxid.of(1, 44), 1);
+        Election one = start(1, participants(3), Zxid.of(1, 44), 1);
         one.onNotification(new ServerId(2), notification(ServerState.FOLLOWING, one.vote()), now);
         assertThat(one.state()).isEqualTo(ServerState.LEADING);
     }
 
     @Test
     void leaderIsFollowedOnlyAfterItsOwnNotification() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         Election two = start(2, three, Zxid.ZERO, 0);
         Vote forOne = new Vote(new ServerId(1), Zxid.of(5, 5), 4, 5);
         two.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
@@ -191,7 +190,7 @@ class ElectionTest {
 
     @Test
     void serverInAnEarlierRoundJoinsTheLaterRound() {
-        EnsembleConfig three = ensemble(3);
+        EnsembleConfig three = participants(3);
         Election one = start(1, three, Zxid.ZERO, 0);
         one.lookForLeader(Zxid.ZERO, 0, now);
         one.lookForLeader(Zxid.ZERO, 0, now);
@@ -204,7 +203,7 @@ class ElectionTest {
 
     @Test
     void nonVoterGetsTheCurrentVoteAndDoesNotCount() {
-        Election one = start(1, ensemble(3), Zxid.ZERO, 0);
+        Election one = start(1, participants(3), Zxid.ZERO, 0);
         wire.clear();
         one.onNotification(
                 new ServerId(9),
@@ -220,8 +219,8 @@ class ElectionTest {
     @Test
     void duringAReconfigALeaderWithEitherQuorumIsFollowed() {
         for (long[] others : new long[][] {{1, 2}, {5, 4}}) {
-            Election three =
-                    start(3, new Configurations(ensemble(1, 3), ensemble(3, 3).withVersion(9)));
+            Election three = start(
+                    3, new Configurations(participants(1, 3), participants(3, 3).withVersion(9)));
             Vote vote = new Vote(new ServerId(others[0]), Zxid.of(1, 1), 7, 2);
             three.onNotification(new ServerId(others[0]), notification(ServerState.LEADING, vote), now);
             assertThat(state(3)).isEqualTo(ServerState.LOOKING);
@@ -238,8 +237,8 @@ class ElectionTest {
         var servers = new TreeSet<>(List.of(new ServerId(1), new ServerId(2), new ServerId(3)));
         var weights = new TreeMap<>(Map.of(new ServerId(1), 1L, new ServerId(2), 1L, new ServerId(3), 0L));
         var inForce = new EnsembleConfig(
-                ensemble(3).members(), new WeightedGroups(new TreeMap<>(Map.of(1L, servers)), weights), 0);
-        var configurations = new Configurations(inForce, ensemble(2, 2).withVersion(9));
+                participants(3).members(), new WeightedGroups(new TreeMap<>(Map.of(1L, servers)), weights), 0);
+        var configurations = new Configurations(inForce, participants(2, 2).withVersion(9));
         for (long id = 1; id <= 3; id++) {
             start(id, configurations);
         }
@@ -252,7 +251,8 @@ class ElectionTest {
     /// new configuration alone may have committed that txn.
     @Test
     void newVoterLeadsIfAllOldVotersAreBehind() {
-        var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
+        var configurations =
+                new Configurations(participants(3), participants(3, 3).withVersion(9));
         for (long id = 1; id <= 5; id++) {
             start(id, configurations, Zxid.of(1, id < 4 ? 1 : 2), 1);
         }
@@ -265,7 +265,8 @@ class ElectionTest {
     /// a quorum.
     @Test
     void oneOfSeveralNewVotersLeadsIfTheOnlyOldVoterIsBehind() {
-        var configurations = new Configurations(ensemble(1), ensemble(2, 4).withVersion(9));
+        var configurations =
+                new Configurations(participants(1), participants(2, 4).withVersion(9));
         for (long id = 1; id <= 5; id++) {
             start(id, configurations, Zxid.of(1, id == 1 ? 10 : 11), 1);
         }
@@ -277,7 +278,8 @@ class ElectionTest {
     /// Other servers may not know the reconfiguration, and would ignore the new voter.
     @Test
     void newVoterYieldsToAnOldVoterWithAnEqualHistory() {
-        var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
+        var configurations =
+                new Configurations(participants(3), participants(3, 3).withVersion(9));
         for (long id = 1; id <= 5; id++) {
             start(id, configurations, Zxid.of(1, id == 1 || id > 3 ? 2 : 1), 1);
         }
@@ -290,8 +292,9 @@ class ElectionTest {
     /// The old configuration has no quorum without server 1, but both have a quorum without server 5.
     @Test
     void unsuccessfulCandidateWithdraws() {
-        var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
-        start(1, ensemble(3), Zxid.of(1, 1), 1);
+        var configurations =
+                new Configurations(participants(3), participants(3, 3).withVersion(9));
+        start(1, participants(3), Zxid.of(1, 1), 1);
         start(3, configurations, Zxid.of(1, 1), 1);
         start(5, configurations, Zxid.of(1, 2), 1);
         pass(1);
@@ -309,8 +312,8 @@ class ElectionTest {
     @Test
     void newVoterYieldsIfTheReconfigCannotBeCommitted() {
         Zxid change = Zxid.of(1, 5);
-        EnsembleConfig old = ensemble(2, 2);
-        Configurations both = new Configurations(old, ensemble(2, 4).withVersion(change.value()));
+        EnsembleConfig old = participants(2, 2);
+        Configurations both = new Configurations(old, participants(2, 4).withVersion(change.value()));
         start(2, both, change, 1);
         start(3, Configurations.of(old), Zxid.of(1, 4), 1);
         start(4, both, Zxid.of(1, 7), 1);
@@ -330,7 +333,7 @@ class ElectionTest {
     @Test
     void voteForAnotherServerDoesNotProveThatTheReconfigWasAbandoned() {
         Configurations both = new Configurations(
-                ensemble(2, 2), ensemble(2, 4).withVersion(Zxid.of(1, 5).value()));
+                participants(2, 2), participants(2, 4).withVersion(Zxid.of(1, 5).value()));
         Election two = start(2, both, Zxid.of(1, 5), 1);
         long round = two.vote().round();
         Vote less = new Vote(new ServerId(4), Zxid.of(1, 4), round, 1);
@@ -346,8 +349,8 @@ class ElectionTest {
     void nonVotersDoNotReplyToEachOtherForever() {
         for (int size : new int[] {1, 3}) {
             // In ensembles of one they lead immediately; in ensembles of three they keep looking.
-            start(1, ensemble(1, size), Zxid.ZERO, 0);
-            start(7, ensemble(7, size), Zxid.ZERO, 0);
+            start(1, participants(1, size), Zxid.ZERO, 0);
+            start(7, participants(7, size), Zxid.ZERO, 0);
             wire.clear();
             wire.add(new Message(
                     new ServerId(7),
@@ -366,7 +369,7 @@ class ElectionTest {
     @Test
     void voteIsResentWithExponentialBackoff() {
         backoff = new Election.ResendBackoff(500, 1500);
-        start(1, ensemble(3), Zxid.ZERO, 0);
+        start(1, participants(3), Zxid.ZERO, 0);
         List<Long> sentAtMillis = new ArrayList<>();
         long began = now;
         for (int i = 0; i < 5_000; i++) {
@@ -382,7 +385,7 @@ class ElectionTest {
 
     @Test
     void afterSynchronizationTheAdvertisedVoteCarriesTheEstablishedEpoch() {
-        Election one = start(1, ensemble(3), Zxid.ZERO, 0);
+        Election one = start(1, participants(3), Zxid.ZERO, 0);
         one.adoptEpoch(7);
         assertThat(one.vote().peerEpoch()).isEqualTo(7);
     }
@@ -453,18 +456,5 @@ class ElectionTest {
 
     private static ElectionNotification notification(ServerState state, Vote vote) {
         return new ElectionNotification(state, vote, 2, "");
-    }
-
-    private static EnsembleConfig ensemble(int size) {
-        return ensemble(1, size);
-    }
-
-    private static EnsembleConfig ensemble(int first, int size) {
-        SortedMap<ServerId, Member> members = new TreeMap<>();
-        for (int i = first; i < first + size; i++) {
-            ServerId server = new ServerId(i);
-            members.put(server, new Member(server, "127.0.0.1", 2880 + i, 3880 + i, Member.Role.PARTICIPANT, null));
-        }
-        return new EnsembleConfig(members, 0);
     }
 }

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Servers that are not there, not willing, or not sane: played by sockets that a test holds by hand.
 final class UnwillingServersTest {
-    private static final ConnectResponse GRANTED =
-            new ConnectResponse(3000, new SessionId(0x77), new byte[16], true, false);
+    private static final SessionId SESSION = new SessionId(0x77);
 
     private final BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
 
@@ -65,6 +64,13 @@ final class UnwillingServersTest {
         ClientCodec.writeMessage(message, out);
         out.endBuffer(begin);
         socket.getOutputStream().write(out.toByteArray());
+    }
+
+    private static void grantSession(Socket socket, int timeoutMillis) throws IOException {
+        frame(socket);
+        say(
+                socket,
+                new ServerMessage.Handshake(new ConnectResponse(timeoutMillis, SESSION, new byte[16], true, false)));
     }
 
     private WatchEvent.State nextState() throws InterruptedException {
@@ -129,14 +135,13 @@ final class UnwillingServersTest {
         try (ServerSocket listener = listen();
                 Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000)) {
             try (Socket connection = listener.accept()) {
-                frame(connection);
-                say(connection, new ServerMessage.Handshake(GRANTED));
+                grantSession(connection, 3000);
                 assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
             }
             assertThat(nextState()).isEqualTo(WatchEvent.State.DISCONNECTED);
             try (Socket connection = listener.accept()) {
                 ConnectRequest again = ClientCodec.readConnectRequest(frame(connection));
-                assertThat(again.session()).isEqualTo(GRANTED.session());
+                assertThat(again.session()).isEqualTo(SESSION);
                 say(connection, new ServerMessage.Handshake(ConnectResponse.rejected(true, false)));
                 assertThat(nextState()).isEqualTo(WatchEvent.State.EXPIRED);
             }
@@ -151,11 +156,7 @@ final class UnwillingServersTest {
         try (ServerSocket listener = listen()) {
             client = open("127.0.0.1:" + listener.getLocalPort(), 600);
             try (Socket connection = listener.accept()) {
-                frame(connection);
-                say(
-                        connection,
-                        new ServerMessage.Handshake(
-                                new ConnectResponse(600, new SessionId(1), new byte[16], true, false)));
+                grantSession(connection, 600);
                 assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
             }
         }
@@ -170,10 +171,7 @@ final class UnwillingServersTest {
         try (ServerSocket listener = listen();
                 Client client = open("127.0.0.1:" + listener.getLocalPort(), 900);
                 Socket connection = listener.accept()) {
-            frame(connection);
-            say(
-                    connection,
-                    new ServerMessage.Handshake(new ConnectResponse(900, new SessionId(1), new byte[16], true, false)));
+            grantSession(connection, 900);
             assertThat(ClientCodec.readRequest(frame(connection)).xid()).isEqualTo(ClientCodec.PING_XID);
             assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
             assertThat(nextState()).isEqualTo(WatchEvent.State.DISCONNECTED);
@@ -186,8 +184,7 @@ final class UnwillingServersTest {
         try (ServerSocket listener = listen();
                 Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
                 Socket connection = listener.accept()) {
-            frame(connection);
-            say(connection, new ServerMessage.Handshake(GRANTED));
+            grantSession(connection, 3000);
             var call = client.sync("/x");
             int xid = ClientCodec.readRequest(frame(connection)).xid();
             say(connection, new ServerMessage.Reply(xid + 1, new Zxid(5), ErrorCode.OK, new Response.Path("/x")));
@@ -201,8 +198,7 @@ final class UnwillingServersTest {
         try (ServerSocket listener = listen();
                 Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
                 Socket connection = listener.accept()) {
-            frame(connection);
-            say(connection, new ServerMessage.Handshake(GRANTED));
+            grantSession(connection, 3000);
             var call = client.sync("/x");
             int xid = ClientCodec.readRequest(frame(connection)).xid();
             JuteWriter out = new JuteWriter();
@@ -222,8 +218,7 @@ final class UnwillingServersTest {
         try (ServerSocket listener = listen();
                 Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
                 Socket connection = listener.accept()) {
-            frame(connection);
-            say(connection, new ServerMessage.Handshake(GRANTED));
+            grantSession(connection, 3000);
             var call = client.getChildren("/x", false);
             frame(connection);
             JuteWriter out = new JuteWriter();

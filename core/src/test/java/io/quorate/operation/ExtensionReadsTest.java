@@ -77,7 +77,7 @@ class ExtensionReadsTest {
     @Test
     void aListLeavesAWatchOnTheChildren() {
         listing("/p", 2, false, false);
-        assertThat(service.watches.has(service.watcher(), "/p", 1)).isTrue();
+        assertThat(service.isWatching("/p", 1)).isTrue();
         assertThat(service.watches.count()).isEqualTo(1);
         list("/p", 0);
         assertThat(service.watches.count()).isEqualTo(1);

@@ -63,12 +63,6 @@ class ExtensionWritesTest {
         return new Txn.Failed(error);
     }
 
-    private List<Response.Result> results(Request... operations) {
-        OperationResult answer = service.write(multi(operations));
-        assertThat(answer.error()).isEqualTo(ErrorCode.OK);
-        return ((Response.Multi) answer.response()).results();
-    }
-
     private static Response.Result ok(OpCode op) {
         return new Response.Result(op, ErrorCode.OK, new Response.Empty());
     }
@@ -277,7 +271,7 @@ class ExtensionWritesTest {
     @Test
     void eachOperationHasItsOwnResult() {
         service.create("/t").create("/t/a").create("/there").create("/gone");
-        assertThat(results(
+        assertThat(service.results(
                         createRequest("/new", 0),
                         removeRecursive("/t", NO_LIMIT),
                         delete("/gone"),
@@ -308,7 +302,7 @@ class ExtensionWritesTest {
     @Test
     void aMultiThatFailsHasOnePartForEachOperation() {
         service.create("/t").create("/t/a");
-        assertThat(results(
+        assertThat(service.results(
                         removeRecursive("/t", NO_LIMIT),
                         tryRemove("/t", -1),
                         checkNotExists("/zookeeper", -1),
@@ -350,13 +344,13 @@ class ExtensionWritesTest {
     @Test
     void checkNotExistsLooksForAZnodeOrForItsVersion() {
         service.create("/a").execute(setData("/a", -1)).create("/secret", EVERYTHING_BUT_READ);
-        assertThat(results(checkNotExists("/b", -1), checkNotExists("/b", 3), checkNotExists("/a", 0)))
+        assertThat(service.results(checkNotExists("/b", -1), checkNotExists("/b", 3), checkNotExists("/a", 0)))
                 .containsOnly(ok(OpCode.CHECK_NOT_EXISTS));
-        assertThat(results(checkNotExists("/a", 1))).containsExactly(failed(ErrorCode.NODE_EXISTS));
-        assertThat(results(checkNotExists("/a", -1))).containsExactly(failed(ErrorCode.NODE_EXISTS));
-        assertThat(results(checkNotExists("/secret", 9))).containsExactly(failed(ErrorCode.NO_AUTH));
-        assertThat(results(checkNotExists("/a/", -1))).containsExactly(failed(ErrorCode.BAD_ARGUMENTS));
-        assertThat(results(createRequest("/b", 0), checkNotExists("/b", -1)))
+        assertThat(service.results(checkNotExists("/a", 1))).containsExactly(failed(ErrorCode.NODE_EXISTS));
+        assertThat(service.results(checkNotExists("/a", -1))).containsExactly(failed(ErrorCode.NODE_EXISTS));
+        assertThat(service.results(checkNotExists("/secret", 9))).containsExactly(failed(ErrorCode.NO_AUTH));
+        assertThat(service.results(checkNotExists("/a/", -1))).containsExactly(failed(ErrorCode.BAD_ARGUMENTS));
+        assertThat(service.results(createRequest("/b", 0), checkNotExists("/b", -1)))
                 .containsExactly(failed(ErrorCode.OK), failed(ErrorCode.NODE_EXISTS));
     }
 
@@ -364,14 +358,14 @@ class ExtensionWritesTest {
     void checkStatComparesOnlyTheGivenFields() {
         service.create("/a").create("/a/b").create("/secret", EVERYTHING_BUT_READ);
         Stat stat = service.znode("/a").stat();
-        assertThat(results(checkStat("/a", -1, anyStat()), checkStat("/a", 0, stat)))
+        assertThat(service.results(checkStat("/a", -1, anyStat()), checkStat("/a", 0, stat)))
                 .containsOnly(ok(OpCode.CHECK_STAT));
-        assertThat(results(checkStat("/a", 1, anyStat()))).containsExactly(failed(ErrorCode.BAD_VERSION));
-        assertThat(results(checkStat("/missing", -1, anyStat()))).containsExactly(failed(ErrorCode.NO_NODE));
-        assertThat(results(checkStat("/secret", -1, anyStat()))).containsExactly(failed(ErrorCode.NO_AUTH));
-        assertThat(results(checkStat("//", -1, anyStat()))).containsExactly(failed(ErrorCode.BAD_ARGUMENTS));
+        assertThat(service.results(checkStat("/a", 1, anyStat()))).containsExactly(failed(ErrorCode.BAD_VERSION));
+        assertThat(service.results(checkStat("/missing", -1, anyStat()))).containsExactly(failed(ErrorCode.NO_NODE));
+        assertThat(service.results(checkStat("/secret", -1, anyStat()))).containsExactly(failed(ErrorCode.NO_AUTH));
+        assertThat(service.results(checkStat("//", -1, anyStat()))).containsExactly(failed(ErrorCode.BAD_ARGUMENTS));
         for (int field = 0; field < 11; field++) {
-            assertThat(results(checkStat("/a", -1, onlyWrong(field, stat))))
+            assertThat(service.results(checkStat("/a", -1, onlyWrong(field, stat))))
                     .as("field %d", field)
                     .containsExactly(failed(ErrorCode.BAD_VERSION));
         }

@@ -1,5 +1,7 @@
 package io.quorate.operation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
@@ -19,6 +21,7 @@ import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A minimal server without replication or disk: each write is prepared, applied and answered at once.
@@ -71,48 +74,41 @@ final class InMemoryServer {
         return tree.apply(header, new Txn.CreateSession(10_000)).tree();
     }
 
-    long watcher() {
-        return caller.watcher();
+    boolean isWatching(String path, int selector) {
+        return watches.has(caller.watcher(), path, selector);
     }
 
     // ---- executing requests
 
     Txn prepare(Request request) {
-        return Operations.prepare(
-                request, caller, new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, settings, warnings::add));
+        return prepareWithin(WriteContext.DEFAULT_MAX_TXN_BYTES, request);
     }
 
     /// Prepares a request with a different maximum txn size.
     Txn prepareWithin(int maxTxnBytes, Request request) {
-        return Operations.prepare(
-                request,
-                caller,
-                new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, maxTxnBytes, settings, warnings::add));
+        return prepare(request, maxTxnBytes, false);
     }
 
     /// Prepares a request as if a member might be a ZooKeeper server.
     Txn prepareForZooKeepers(Request request) {
-        return Operations.prepare(
-                request,
-                caller,
-                new WriteContext(
-                        tree,
-                        nowMillis,
-                        AuthSettings.DEFAULT,
-                        WriteContext.DEFAULT_MAX_TXN_BYTES,
-                        true,
-                        settings,
-                        new WriteWarnings() {
-                            @Override
-                            public void quotaExceeded(String sentence) {
-                                warnings.add(sentence);
-                            }
+        return prepare(request, WriteContext.DEFAULT_MAX_TXN_BYTES, true);
+    }
 
-                            @Override
-                            public void rejectedForZooKeeper(String sentence) {
-                                warnings.add(sentence);
-                            }
-                        }));
+    private Txn prepare(Request request, int maxBytes, boolean forZooKeepers) {
+        WriteWarnings recorder = new WriteWarnings() {
+            @Override
+            public void quotaExceeded(String sentence) {
+                warnings.add(sentence);
+            }
+
+            @Override
+            public void rejectedForZooKeeper(String sentence) {
+                warnings.add(sentence);
+            }
+        };
+        var context =
+                new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, maxBytes, forZooKeepers, settings, recorder);
+        return Operations.prepare(request, caller, context);
     }
 
     /// Executes a write. The txn is encoded and decoded, as it would be for the log.
@@ -128,6 +124,13 @@ final class InMemoryServer {
 
     ErrorCode errorOf(Request request) {
         return write(request).error();
+    }
+
+    /// Executes a multi, and returns the result of each operation.
+    List<Response.Result> results(Request... operations) {
+        OperationResult answer = write(multi(operations));
+        assertThat(answer.error()).isEqualTo(ErrorCode.OK);
+        return ((Response.Multi) answer.response()).results();
     }
 
     OperationResult read(Request request) {
@@ -156,19 +159,12 @@ final class InMemoryServer {
     }
 
     InMemoryServer execute(Request request) {
-        OperationResult answer = write(request);
-        if (answer.error() != ErrorCode.OK) {
-            throw new AssertionError(request + " failed with " + answer.error());
-        }
+        assertThat(errorOf(request)).as("%s", request).isEqualTo(ErrorCode.OK);
         return this;
     }
 
     Znode znode(String path) {
-        Znode znode = tree.find(path);
-        if (znode == null) {
-            throw new AssertionError("there is no " + path);
-        }
-        return znode;
+        return Objects.requireNonNull(tree.find(path), path);
     }
 
     Zxid zxid() {

@@ -27,12 +27,6 @@ import org.junit.jupiter.api.Test;
 class MultiTest {
     private final InMemoryServer service = new InMemoryServer();
 
-    private List<Response.Result> results(Request multi) {
-        OperationResult answer = service.write(multi);
-        assertThat(answer.error()).isEqualTo(ErrorCode.OK);
-        return ((Response.Multi) answer.response()).results();
-    }
-
     private static Response.Result ok(OpCode op, Response body) {
         return new Response.Result(op, ErrorCode.OK, body);
     }
@@ -40,13 +34,13 @@ class MultiTest {
     @Test
     void eachOperationSeesWhatTheOnesBeforeItDid() {
         service.create("/q");
-        List<Response.Result> results = results(multi(
+        List<Response.Result> results = service.results(
                 createRequest("/q/n", 2),
                 createRequest("/q/n", 2),
                 setData("/q/n0000000000", 0),
                 check("/q/n0000000000", 1),
                 delete("/q/n0000000001"),
-                createRequest("/q/n", 2)));
+                createRequest("/q/n", 2));
 
         assertThat(results)
                 .containsExactly(
@@ -64,7 +58,7 @@ class MultiTest {
     @Test
     void anEphemeralOfALocalSessionFailsTheWholeMulti() {
         service.inLocalSession(new SessionId(0xB0B));
-        assertThat(results(multi(createRequest("/a", 0), createRequest("/b", 1), createRequest("/c", 0))))
+        assertThat(service.results(createRequest("/a", 0), createRequest("/b", 1), createRequest("/c", 0)))
                 .containsExactly(
                         Response.Result.failed(ErrorCode.OK),
                         Response.Result.failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION),
@@ -76,7 +70,7 @@ class MultiTest {
     void everyCreateWithAStatIsReportedAsCreate2() {
         Request container = new Request.Create(OpCode.CREATE_CONTAINER, "/c", null, List.copyOf(Acl.OPEN), 4, 0);
 
-        assertThat(results(multi(create2Request("/a", 0), container)))
+        assertThat(service.results(create2Request("/a", 0), container))
                 .containsExactly(
                         ok(
                                 OpCode.CREATE2,
@@ -89,12 +83,12 @@ class MultiTest {
     @Test
     void aFailureAppliesNothingAndGivesEachOperationAnError() {
         Zxid before = service.zxid();
-        List<Response.Result> results = results(multi(
+        List<Response.Result> results = service.results(
                 createRequest("/a", 0),
                 createRequest("/b", 0),
                 check("/a", 7),
                 createRequest("/c", 0),
-                delete("/missing")));
+                delete("/missing"));
 
         assertThat(results)
                 .containsExactly(
@@ -121,7 +115,7 @@ class MultiTest {
         Request closed = new Request.Create(
                 OpCode.CREATE, "/p", null, List.of(grant(Acl.READ, io.quorate.model.Identity.ANYONE)), 0, 0);
 
-        assertThat(results(multi(closed, createRequest("/p/c", 0))))
+        assertThat(service.results(closed, createRequest("/p/c", 0)))
                 .containsExactly(Response.Result.failed(ErrorCode.OK), Response.Result.failed(ErrorCode.NO_AUTH));
     }
 
@@ -129,7 +123,7 @@ class MultiTest {
     void anEmptyMultiSucceedsAndTakesAZxid() {
         Zxid before = service.zxid();
 
-        assertThat(results(multi())).isEmpty();
+        assertThat(service.results()).isEmpty();
         assertThat(service.zxid()).isEqualTo(before.next());
     }
 

@@ -34,10 +34,6 @@ class ReadTest {
 
     private final InMemoryServer service = new InMemoryServer();
 
-    private boolean isWatching(String path, int selector) {
-        return service.watches.has(service.watcher(), path, selector);
-    }
-
     // ---- exists, getData, getChildren
 
     @ParameterizedTest
@@ -56,8 +52,8 @@ class ReadTest {
     void aWatchOnTheEmptyPathIsKeptAndNeverFires() {
         assertThat(service.read(watching(OpCode.GET_CHILDREN, "")).error()).isEqualTo(ErrorCode.OK);
         service.create("/a");
-        assertThat(isWatching("", CHILDREN)).isTrue();
-        assertThat(isWatching("/", CHILDREN)).isFalse();
+        assertThat(service.isWatching("", CHILDREN)).isTrue();
+        assertThat(service.isWatching("/", CHILDREN)).isFalse();
     }
 
     @ParameterizedTest
@@ -84,7 +80,7 @@ class ReadTest {
     void aReadLeavesAWatchOfItsKind(OpCode op, int selector) {
         service.create("/a").read(watching(op, "/a"));
 
-        assertThat(isWatching("/a", selector)).isTrue();
+        assertThat(service.isWatching("/a", selector)).isTrue();
         assertThat(service.watches.count()).isEqualTo(1);
     }
 
@@ -225,8 +221,8 @@ class ReadTest {
                 .isEqualTo(OperationResult.of(new Response.WatchAdded()));
         assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, "/missing", 1)))
                 .isEqualTo(OperationResult.of(new Response.WatchAdded()));
-        assertThat(isWatching("/secret", 4)).isTrue();
-        assertThat(isWatching("/missing", 5)).isTrue();
+        assertThat(service.isWatching("/secret", 4)).isTrue();
+        assertThat(service.isWatching("/missing", 5)).isTrue();
     }
 
     @ParameterizedTest
@@ -265,7 +261,7 @@ class ReadTest {
         assertThat(service.read(new Request.WatchSelection(op, "/a", CHILDREN)).error())
                 .isEqualTo(ErrorCode.NO_WATCHER);
         assertThat(service.read(new Request.WatchSelection(op, "/a", DATA))).isEqualTo(OperationResult.empty());
-        assertThat(isWatching("/a", DATA)).isEqualTo(op == OpCode.CHECK_WATCHES);
+        assertThat(service.isWatching("/a", DATA)).isEqualTo(op == OpCode.CHECK_WATCHES);
     }
 
     // ---- multiRead
@@ -346,9 +342,9 @@ class ReadTest {
     @Test
     void aWatchIsLeftInTheSameStepAsTheRead() {
         service.create("/a").read(watching(OpCode.GET_DATA, "/a"));
-        assertThat(service.watches.has(service.watcher(), "/a", DATA)).isTrue();
+        assertThat(service.isWatching("/a", DATA)).isTrue();
         Watches.Delivery nobody = (_, _, _) -> {};
         service.watches.fireDataChanged("/a", nobody);
-        assertThat(service.watches.has(service.watcher(), "/a", DATA)).isFalse();
+        assertThat(service.isWatching("/a", DATA)).isFalse();
     }
 }

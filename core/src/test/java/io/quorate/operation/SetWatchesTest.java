@@ -28,10 +28,6 @@ class SetWatchesTest {
 
     private final InMemoryServer service = new InMemoryServer();
 
-    private boolean isWatching(String path, int selector) {
-        return service.watches.has(service.watcher(), path, selector);
-    }
-
     // ---- one-shot watches
 
     private OperationResult setWatches(long seen, List<String> data, List<String> exist, List<String> child) {
@@ -48,9 +44,9 @@ class SetWatchesTest {
         OperationResult answer = setWatches(service.zxid().value(), List.of("/a"), List.of("/b"), List.of("/a"));
 
         assertThat(answer).isEqualTo(OperationResult.empty());
-        assertThat(isWatching("/a", DATA)).isTrue();
-        assertThat(isWatching("/b", DATA)).isTrue();
-        assertThat(isWatching("/a", CHILDREN)).isTrue();
+        assertThat(service.isWatching("/a", DATA)).isTrue();
+        assertThat(service.isWatching("/b", DATA)).isTrue();
+        assertThat(service.isWatching("/a", CHILDREN)).isTrue();
     }
 
     @Test
@@ -91,16 +87,8 @@ class SetWatchesTest {
         service.create("/a", FOR_ALICE);
 
         assertThat(setWatches(0, List.of("/a"), List.of("/a"), List.of("/a"))).isEqualTo(OperationResult.empty());
-        assertThat(service.as(LOCALHOST, ALICE)
-                        .read(new Request.SetWatches(
-                                OpCode.SET_WATCHES,
-                                0,
-                                List.of("/a"),
-                                List.of("/a"),
-                                List.of("/a"),
-                                List.of(),
-                                List.of()))
-                        .missedEvents())
+        service.as(LOCALHOST, ALICE);
+        assertThat(setWatches(0, List.of("/a"), List.of("/a"), List.of("/a")).missedEvents())
                 .hasSize(3);
         assertThat(service.watches.count()).isZero();
     }
@@ -119,8 +107,8 @@ class SetWatchesTest {
         OperationResult answer = service.read(new Request.SetWatches(
                 OpCode.SET_WATCHES2, seen, List.of(), List.of(), List.of(), persistent, recursive));
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
-        persistent.forEach(path -> assertThat(isWatching(path, 4)).isTrue());
-        recursive.forEach(path -> assertThat(isWatching(path, 5)).isTrue());
+        persistent.forEach(path -> assertThat(service.isWatching(path, 4)).isTrue());
+        recursive.forEach(path -> assertThat(service.isWatching(path, 5)).isTrue());
         return answer.missedEvents();
     }
 
@@ -170,11 +158,7 @@ class SetWatchesTest {
         service.create("/secret", FOR_ALICE).create("/open");
         service.as(LOCALHOST, ALICE).execute(setData("/secret", -1)).execute(delete("/secret"));
 
-        assertThat(service.as(LOCALHOST)
-                        .read(new Request.SetWatches(
-                                OpCode.SET_WATCHES2, seen, List.of(), List.of(), List.of(), List.of(), List.of("/")))
-                        .missedEvents())
-                .containsExactly(missed(EventType.CREATED, "/open"));
+        assertThat(reconnectAs(seen, LOCALHOST)).containsExactly(missed(EventType.CREATED, "/open"));
         assertThat(reconnectAs(seen, LOCALHOST, ALICE)).hasSize(4);
     }
 

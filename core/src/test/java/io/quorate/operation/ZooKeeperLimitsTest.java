@@ -1,5 +1,6 @@
 package io.quorate.operation;
 
+import static io.quorate.operation.InMemoryServer.delete;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,17 +9,11 @@ import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
+import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
 import java.util.List;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
@@ -35,10 +30,6 @@ class ZooKeeperLimitsTest {
 
     private static Request.Create creation(String path) {
         return new Request.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, 0, 0);
-    }
-
-    private static Request.Delete deletion(String path) {
-        return new Request.Delete(path, -1);
     }
 
     /// Creates a znode without checks, as an earlier leader might have.
@@ -58,15 +49,6 @@ class ZooKeeperLimitsTest {
         }
     }
 
-    private void restartZooKeeper() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        zooKeeper.serialize(new BinaryOutputArchive(new DataOutputStream(bytes)), "tree");
-        new DataTree()
-                .deserialize(
-                        new BinaryInputArchive(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()))),
-                        "tree");
-    }
-
     @Test
     void treeDepthIsLimitedToWhatZooKeeperCanSerialize() throws Exception {
         String deepest = "/a".repeat(ZooKeeperLimits.MAX_DEPTH);
@@ -77,7 +59,7 @@ class ZooKeeperLimitsTest {
         addParents("/zookeeper/quota/a/zookeeper_limits");
         add("/zookeeper/quota/a/zookeeper_limits");
         assertThatCode(() -> add("/zookeeper/quota/a/zookeeper_stats")).doesNotThrowAnyException();
-        assertThatCode(this::restartZooKeeper).doesNotThrowAnyException();
+        assertThatCode(() -> ZooKeeperJute.restarted(zooKeeper)).doesNotThrowAnyException();
 
         String deeper = deepest + "/a";
         assertThat(service.prepareForZooKeepers(creation(deeper))).isEqualTo(REFUSED);
@@ -93,8 +75,8 @@ class ZooKeeperLimitsTest {
         addParents(limits);
         assertThat(service.prepareForZooKeepers(creation(limits))).isEqualTo(REFUSED);
         add(limits);
-        assertThat(service.prepareForZooKeepers(deletion(limits))).isEqualTo(REFUSED);
-        assertThat(service.prepare(deletion(limits))).isInstanceOf(Txn.Delete.class);
+        assertThat(service.prepareForZooKeepers(delete(limits))).isEqualTo(REFUSED);
+        assertThat(service.prepare(delete(limits))).isInstanceOf(Txn.Delete.class);
     }
 
     @Test
@@ -119,8 +101,8 @@ class ZooKeeperLimitsTest {
         addParents(limits);
         assertThat(service.prepareForZooKeepers(creation(limits))).isInstanceOf(Txn.Create.class);
         add(limits);
-        assertThatCode(this::restartZooKeeper).doesNotThrowAnyException();
-        assertThat(service.prepareForZooKeepers(deletion(limits))).isInstanceOf(Txn.Delete.class);
+        assertThatCode(() -> ZooKeeperJute.restarted(zooKeeper)).doesNotThrowAnyException();
+        assertThat(service.prepareForZooKeepers(delete(limits))).isInstanceOf(Txn.Delete.class);
         assertThatCode(() -> zooKeeper.deleteNode(limits, 2)).doesNotThrowAnyException();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.protocol;
 
 import static io.quorate.protocol.Bytes.written;
+import static io.quorate.protocol.snapshot.InMemorySnapshot.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -24,20 +25,18 @@ import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
+import io.quorate.protocol.snapshot.InMemorySnapshot;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.snapshot.SnapshotSink;
-import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
-import java.io.ByteArrayOutputStream;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -108,8 +107,8 @@ class MalformedInputTest {
                         "hello",
                         ElectionCodec.writeHello(new ElectionCodec.Hello(new ServerId(1), List.of("a:1", "[::1]:2"))),
                         hellos()),
-                Arguments.of("snapshot file", encoded(SnapshotEncoder.forFile(new Source())), snapshot(true)),
-                Arguments.of("snapshot stream", encoded(SnapshotEncoder.forStream(new Source())), snapshot(false)));
+                Arguments.of("snapshot file", encoded(SnapshotEncoder.forFile(validSnapshot())), snapshot(true)),
+                Arguments.of("snapshot stream", encoded(SnapshotEncoder.forStream(validSnapshot())), snapshot(false)));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -202,8 +201,8 @@ class MalformedInputTest {
 
     private static Decoder snapshot(boolean file) {
         return (bytes, random) -> {
-            SnapshotDecoder decoder =
-                    file ? SnapshotDecoder.forFile(new Sink()) : SnapshotDecoder.forStream(new Sink());
+            SnapshotSink sink = new InMemorySnapshot();
+            SnapshotDecoder decoder = file ? SnapshotDecoder.forFile(sink) : SnapshotDecoder.forStream(sink);
             int position = 0;
             while (position < bytes.length) {
                 int length = Math.min(1 + random.nextInt(100), bytes.length - position);
@@ -252,52 +251,14 @@ class MalformedInputTest {
         return ElectionCodec.write(new ElectionNotification(ServerState.LOOKING, vote, 2, "server.1=a:1:2\nversion=0"));
     }
 
-    private static byte[] encoded(SnapshotEncoder encoder) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        encoder.forEachRemaining(bytes::writeBytes);
-        return bytes.toByteArray();
-    }
-
-    private static final class Source implements SnapshotSource {
-        @Override
-        public Zxid zxid() {
-            return new Zxid(9);
-        }
-
-        @Override
-        public Iterable<Map.Entry<SessionId, Integer>> sessions() {
-            return List.of(Map.entry(new SessionId(7), 8000), Map.entry(new SessionId(8), 9000));
-        }
-
-        @Override
-        public int sessionCount() {
-            return 2;
-        }
-
-        @Override
-        public Iterator<ZnodeImage> znodes() {
-            return List.of(
-                            new ZnodeImage("", new byte[0], null, StoredStat.ZERO),
-                            new ZnodeImage("/a", null, ACL, StoredStat.ZERO),
-                            new ZnodeImage("/a/b", new byte[30], Acl.OPEN, StoredStat.ZERO))
-                    .iterator();
-        }
-
-        @Override
-        public TxnDigest digest() {
-            return new TxnDigest(2, 5);
-        }
-    }
-
-    /// Discards everything.
-    private static final class Sink implements SnapshotSink {
-        @Override
-        public void session(SessionId session, int timeoutMillis) {}
-
-        @Override
-        public void znode(ZnodeImage znode) {}
-
-        @Override
-        public void digest(Zxid zxid, TxnDigest digest) {}
+    private static InMemorySnapshot validSnapshot() {
+        InMemorySnapshot snapshot = new InMemorySnapshot();
+        snapshot.session(new SessionId(7), 8000);
+        snapshot.session(new SessionId(8), 9000);
+        snapshot.znode(new ZnodeImage("", new byte[0], null, StoredStat.ZERO));
+        snapshot.znode(new ZnodeImage("/a", null, ACL, StoredStat.ZERO));
+        snapshot.znode(new ZnodeImage("/a/b", new byte[30], Acl.OPEN, StoredStat.ZERO));
+        snapshot.digest(new Zxid(9), new TxnDigest(2, 5));
+        return snapshot;
     }
 }

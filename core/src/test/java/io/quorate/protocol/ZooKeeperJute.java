@@ -2,6 +2,7 @@ package io.quorate.protocol;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
+import io.quorate.model.StoredStat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.StatPersisted;
+import org.apache.zookeeper.server.DataTree;
 
 /// Serializes records with ZooKeeper's own classes, as the reference for our codecs.
 public final class ZooKeeperJute {
@@ -43,6 +46,15 @@ public final class ZooKeeperJute {
         return blank;
     }
 
+    /// Serializes ZooKeeper's tree and loads it again, as a restart does.
+    public static DataTree restarted(DataTree tree) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        tree.serialize(BinaryOutputArchive.getArchive(bytes), "tree");
+        DataTree loaded = new DataTree();
+        loaded.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(bytes.toByteArray())), "tree");
+        return loaded;
+    }
+
     public static List<ACL> acl(List<Acl> acl) {
         return acl.stream()
                 .map(entry -> new ACL(
@@ -64,5 +76,18 @@ public final class ZooKeeperJute {
                 stat.dataLength(),
                 stat.numChildren(),
                 stat.pzxid());
+    }
+
+    public static StoredStat storedStat(StatPersisted stat) {
+        return new StoredStat(
+                stat.getCzxid(),
+                stat.getMzxid(),
+                stat.getCtime(),
+                stat.getMtime(),
+                stat.getVersion(),
+                stat.getCversion(),
+                stat.getAversion(),
+                stat.getEphemeralOwner(),
+                stat.getPzxid());
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.txn.Txn;
 import org.apache.zookeeper.server.DataTree.ProcessTxnResult;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +29,7 @@ class ApacheOracleTest {
         assertThat(ours.type().code()).isEqualTo(theirs.type);
         assertThat(ours.error().code()).isEqualTo(theirs.err);
         if (theirs.stat != null && theirs.err == 0) {
-            assertThat(ours.stat()).isEqualTo(ApacheTree.clientStat(theirs.stat));
+            assertThat(ours.stat()).isNotNull().extracting(ZooKeeperJute::stat).isEqualTo(theirs.stat);
         }
         if (ours.path() != null) {
             assertThat(ours.path()).isEqualTo(theirs.path);

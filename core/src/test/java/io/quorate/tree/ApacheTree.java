@@ -2,28 +2,22 @@ package io.quorate.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
-import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
-import io.quorate.model.Stat;
-import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.txn.DigestAt;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnDigest;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.StatPersisted;
+import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.DataTree.ProcessTxnResult;
 import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.util.SerializeUtils;
-import org.jspecify.annotations.Nullable;
 
 /// Wraps ZooKeeper's `DataTree`, to apply our txns to it and compare it with our tree.
 final class ApacheTree {
@@ -71,53 +65,12 @@ final class ApacheTree {
     }
 
     private void assertSameZnode(String path, Znode ours, DataNode theirs) {
-        assertThat(ours.storedStat()).as(path).isEqualTo(stored(theirs.stat));
+        assertThat(ours.storedStat()).as(path).isEqualTo(ZooKeeperJute.storedStat(theirs.stat));
         assertThat(ours.data()).as(path).isEqualTo(theirs.getData());
         assertThat(ours.childNameList()).as(path).isEqualTo(List.copyOf(new TreeSet<>(theirs.getChildren())));
-        assertThat(ours.acl()).as(path).isEqualTo(acl(tree.getACL(theirs)));
-        org.apache.zookeeper.data.Stat stat = new org.apache.zookeeper.data.Stat();
+        assertThat(ZooKeeperJute.acl(ours.acl())).as(path).isEqualTo(tree.getACL(theirs));
+        Stat stat = new Stat();
         theirs.copyStat(stat);
-        assertThat(ours.stat()).as(path).isEqualTo(clientStat(stat));
-    }
-
-    private static List<Acl> acl(List<ACL> theirs) {
-        List<Acl> ours = new ArrayList<>();
-        for (ACL entry : theirs) {
-            ours.add(new Acl(
-                    entry.getPerms(),
-                    new Identity(entry.getId().getScheme(), entry.getId().getId())));
-        }
-        return ours;
-    }
-
-    private static StoredStat stored(StatPersisted stat) {
-        return new StoredStat(
-                stat.getCzxid(),
-                stat.getMzxid(),
-                stat.getCtime(),
-                stat.getMtime(),
-                stat.getVersion(),
-                stat.getCversion(),
-                stat.getAversion(),
-                stat.getEphemeralOwner(),
-                stat.getPzxid());
-    }
-
-    static @Nullable Stat clientStat(org.apache.zookeeper.data.@Nullable Stat stat) {
-        if (stat == null) {
-            return null;
-        }
-        return new Stat(
-                stat.getCzxid(),
-                stat.getMzxid(),
-                stat.getCtime(),
-                stat.getMtime(),
-                stat.getVersion(),
-                stat.getCversion(),
-                stat.getAversion(),
-                stat.getEphemeralOwner(),
-                stat.getDataLength(),
-                stat.getNumChildren(),
-                stat.getPzxid());
+        assertThat(ZooKeeperJute.stat(ours.stat())).as(path).isEqualTo(stat);
     }
 }

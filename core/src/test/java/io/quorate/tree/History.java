@@ -1,5 +1,7 @@
 package io.quorate.tree;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
@@ -203,5 +205,25 @@ final class History {
             paths.add(path.isEmpty() ? "/" : path);
         }
         return paths;
+    }
+
+    static void assertSameTree(Tree tree, Tree expected) {
+        assertThat(paths(tree)).isEqualTo(paths(expected));
+        for (String path : paths(tree)) {
+            Znode znode = Objects.requireNonNull(tree.find(path));
+            Znode other = Objects.requireNonNull(expected.find(path));
+            assertThat(znode.storedStat()).as(path).isEqualTo(other.storedStat());
+            assertThat(znode.data()).as(path).isEqualTo(other.data());
+            assertThat(znode.storedAcl()).as(path).isEqualTo(other.storedAcl());
+        }
+        assertThat(tree.digest()).isEqualTo(expected.digest());
+        assertThat(tree.znodeCount()).isEqualTo(expected.znodeCount());
+        assertThat(tree.approximateDataSize()).isEqualTo(expected.approximateDataSize());
+        assertThat(tree.ephemeralCount()).isEqualTo(expected.ephemeralCount());
+        assertThat(tree.ephemerals()).isEqualTo(expected.ephemerals());
+        assertThat(tree.containers()).isEqualTo(expected.containers());
+        assertThat(tree.ttls()).isEqualTo(expected.ttls());
+        assertThat(tree.sessions()).isEqualTo(expected.sessions());
+        assertThat(tree.contentEquals(expected)).isTrue();
     }
 }

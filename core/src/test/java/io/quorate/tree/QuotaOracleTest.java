@@ -6,20 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import io.quorate.model.Zxid;
+import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.server.DataTree;
 import org.junit.jupiter.api.Test;
@@ -37,7 +31,7 @@ class QuotaOracleTest {
     private Tree ours = Tree.initial();
 
     private void apply(Txn txn) {
-        TxnHeader header = new TxnHeader(SESSION, 0, ours.zxid().next(), 1000);
+        TxnHeader header = header();
         apache.apply(new History.Step(header, txn));
         ours = ours.apply(header, txn).tree();
     }
@@ -116,22 +110,13 @@ class QuotaOracleTest {
             step(random);
             assertSame(apache.tree());
             if (i % 50 == 0) {
-                DataTree restarted = restarted(apache.tree());
+                DataTree restarted = ZooKeeperJute.restarted(apache.tree());
                 Tree before = ours;
                 ours = restarted(ours);
                 assertSame(restarted);
                 ours = before;
             }
         }
-    }
-
-    private static DataTree restarted(DataTree tree) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        tree.serialize(new BinaryOutputArchive(new DataOutputStream(bytes)), "tree");
-        DataTree other = new DataTree();
-        other.deserialize(
-                new BinaryInputArchive(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()))), "tree");
-        return other;
     }
 
     private static Tree restarted(Tree tree) {
@@ -182,6 +167,6 @@ class QuotaOracleTest {
     }
 
     private TxnHeader header() {
-        return new TxnHeader(SESSION, 0, new Zxid(ours.zxid().value() + 1), 1000);
+        return new TxnHeader(SESSION, 0, ours.zxid().next(), 1000);
     }
 }

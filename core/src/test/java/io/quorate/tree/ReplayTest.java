@@ -1,13 +1,10 @@
 package io.quorate.tree;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,26 +22,6 @@ class ReplayTest {
         return replayed;
     }
 
-    private static void assertSame(Tree tree, Tree expected) {
-        assertThat(History.paths(tree)).isEqualTo(History.paths(expected));
-        for (String path : History.paths(tree)) {
-            Znode znode = Objects.requireNonNull(tree.find(path));
-            Znode other = Objects.requireNonNull(expected.find(path));
-            assertThat(znode.storedStat()).as(path).isEqualTo(other.storedStat());
-            assertThat(znode.data()).as(path).isEqualTo(other.data());
-            assertThat(znode.storedAcl()).as(path).isEqualTo(other.storedAcl());
-        }
-        assertThat(tree.digest()).isEqualTo(expected.digest());
-        assertThat(tree.znodeCount()).isEqualTo(expected.znodeCount());
-        assertThat(tree.approximateDataSize()).isEqualTo(expected.approximateDataSize());
-        assertThat(tree.ephemeralCount()).isEqualTo(expected.ephemeralCount());
-        assertThat(tree.ephemerals()).isEqualTo(expected.ephemerals());
-        assertThat(tree.containers()).isEqualTo(expected.containers());
-        assertThat(tree.ttls()).isEqualTo(expected.ttls());
-        assertThat(tree.sessions()).isEqualTo(expected.sessions());
-        assertThat(tree.contentEquals(expected)).isTrue();
-    }
-
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void anyWindowMayBeAppliedAgainOverALaterTree(long seed) {
@@ -55,7 +32,7 @@ class ReplayTest {
             int later = random.nextInt(from, LENGTH + 1);
             int to = random.nextInt(later, LENGTH + 1);
             Tree replayed = replay(history.after(later), history.steps().subList(from, to));
-            assertSame(replayed, history.after(to));
+            History.assertSameTree(replayed, history.after(to));
         }
     }
 
@@ -69,7 +46,7 @@ class ReplayTest {
             FuzzySnapshot fuzzy = new FuzzySnapshot(history, from, random);
             Tree loaded = fuzzy.write();
             int to = random.nextInt(fuzzy.at, LENGTH + 1);
-            assertSame(replay(loaded, history.steps().subList(from, to)), history.after(to));
+            History.assertSameTree(replay(loaded, history.steps().subList(from, to)), history.after(to));
         }
     }
 

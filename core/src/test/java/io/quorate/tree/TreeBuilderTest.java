@@ -48,22 +48,11 @@ class TreeBuilderTest {
         return builder.build(source.zxid());
     }
 
-    private static void assertSame(Tree tree, Tree expected) {
-        assertThat(tree.contentEquals(expected)).isTrue();
-        assertThat(tree.digest()).isEqualTo(expected.digest());
-        assertThat(tree.znodeCount()).isEqualTo(expected.znodeCount());
-        assertThat(tree.approximateDataSize()).isEqualTo(expected.approximateDataSize());
-        assertThat(tree.ephemeralCount()).isEqualTo(expected.ephemeralCount());
-        assertThat(tree.ephemerals()).isEqualTo(expected.ephemerals());
-        assertThat(tree.containers()).isEqualTo(expected.containers());
-        assertThat(tree.ttls()).isEqualTo(expected.ttls());
-    }
-
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void loadsTheZnodesOfATree(long seed) {
         Tree tree = History.of(seed, 400).end();
-        assertSame(load(tree, images(tree)), tree);
+        History.assertSameTree(load(tree, images(tree)), tree);
     }
 
     @ParameterizedTest
@@ -73,7 +62,7 @@ class TreeBuilderTest {
         List<ZnodeImage> images = images(tree);
         Collections.shuffle(images, new Random(seed));
         images.sort(Comparator.comparingInt(image -> image.path().length()));
-        assertSame(load(tree, images), tree);
+        History.assertSameTree(load(tree, images), tree);
     }
 
     /// Loading computes digests from encoded bytes, so this also checks that code against the digests from
@@ -86,7 +75,7 @@ class TreeBuilderTest {
             Arrays.fill(once, (byte) -1);
         });
         assertThat(decoder.isComplete()).isTrue();
-        assertSame(builder.build(tree.zxid()), tree);
+        History.assertSameTree(builder.build(tree.zxid()), tree);
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.quorate.protocol.snapshot;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnDigest;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An in-memory snapshot that serves as both source and sink.
-final class InMemorySnapshot implements SnapshotSource, SnapshotSink {
+public final class InMemorySnapshot implements SnapshotSource, SnapshotSink {
     final Map<SessionId, Integer> sessions = new LinkedHashMap<>();
     final List<ZnodeImage> znodes = new ArrayList<>();
 
@@ -20,6 +21,12 @@ final class InMemorySnapshot implements SnapshotSource, SnapshotSink {
 
     @Nullable
     TxnDigest digest;
+
+    public static byte[] encoded(SnapshotEncoder encoder) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        encoder.forEachRemaining(bytes::writeBytes);
+        return bytes.toByteArray();
+    }
 
     @Override
     public void session(SessionId session, int timeoutMillis) {

@@ -2,6 +2,7 @@ package io.quorate.protocol.snapshot;
 
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
+import static io.quorate.protocol.snapshot.InMemorySnapshot.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,6 @@ import io.quorate.protocol.Bytes;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.TxnDigest;
-import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -283,12 +283,6 @@ class SnapshotCodecTest {
         }
         snapshot.digest(new Zxid(0x100000009L), new TxnDigest(2, random.nextLong()));
         return snapshot;
-    }
-
-    static byte[] encoded(SnapshotEncoder encoder) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        encoder.forEachRemaining(bytes::writeBytes);
-        return bytes.toByteArray();
     }
 
     private static byte[] appendSection(byte[] sealed, byte[] section) {

@@ -76,7 +76,7 @@ class StockSnapshotsTest {
         // The zxid in the name is lower than the digest's, so that ZooKeeper keeps the digest for a later
         // check.
         Path file = directory.resolve("snapshot.100000008");
-        Files.write(file, SnapshotCodecTest.encoded(SnapshotEncoder.forFile(snapshot)));
+        Files.write(file, InMemorySnapshot.encoded(SnapshotEncoder.forFile(snapshot)));
         DataTree tree = new DataTree();
         Map<Long, Integer> sessions = new HashMap<>();
 
@@ -93,7 +93,7 @@ class StockSnapshotsTest {
     void aStockLearnerReadsOurStream() throws Exception {
         InMemorySnapshot snapshot = ours();
         BinaryInputArchive archive = BinaryInputArchive.getArchive(
-                new ByteArrayInputStream(SnapshotCodecTest.encoded(SnapshotEncoder.forStream(snapshot))));
+                new ByteArrayInputStream(InMemorySnapshot.encoded(SnapshotEncoder.forStream(snapshot))));
         DataTree tree = new DataTree();
         Map<Long, Integer> sessions = new HashMap<>();
 
@@ -145,22 +145,9 @@ class StockSnapshotsTest {
             assertThat(tree.getACL(stock))
                     .as(znode.path())
                     .isEqualTo(ZooKeeperJute.acl(znode.acl() == null ? Acl.OPEN : znode.acl()));
-            assertThat(storedStat(stock)).as(znode.path()).isEqualTo(znode.stat());
+            assertThat(ZooKeeperJute.storedStat(stock.stat)).as(znode.path()).isEqualTo(znode.stat());
             seen.add(znode.path());
         }
         assertThat(seen).doesNotHaveDuplicates().startsWith("");
-    }
-
-    private static StoredStat storedStat(DataNode stock) {
-        return new StoredStat(
-                stock.stat.getCzxid(),
-                stock.stat.getMzxid(),
-                stock.stat.getCtime(),
-                stock.stat.getMtime(),
-                stock.stat.getVersion(),
-                stock.stat.getCversion(),
-                stock.stat.getAversion(),
-                stock.stat.getEphemeralOwner(),
-                stock.stat.getPzxid());
     }
 }

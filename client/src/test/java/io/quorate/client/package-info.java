@@ -1,5 +1,0 @@
-/// The client against Apache's own server, and against servers that misbehave.
-@NullMarked
-package io.quorate.client;
-
-import org.jspecify.annotations.NullMarked;

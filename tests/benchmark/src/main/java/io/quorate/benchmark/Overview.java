@@ -127,12 +127,8 @@ final class Overview {
         String other = candidates.getLast();
         List<String> ratios = SMALL_VALUES.stream()
                 .limit(2)
-                .map(line -> text(
-                        line,
-                        Quantity.OPERATIONS,
-                        other,
-                        cell -> Summary.number(cell.ratio().median())))
-                .filter(ratio -> !ratio.isEmpty())
+                .flatMap(line -> find(line, Quantity.OPERATIONS).map(row -> row.cells().get(other)).stream())
+.map(cell -> Summary.number(cell.ratio().median()))
                 .toList();
         return ratios.size() < 2
                 ? ""
@@ -212,18 +208,14 @@ final class Overview {
         for (Line line : measured) {
             cell(table.append('|'), line.text());
             for (int i = 0; i < units.size(); i++) {
-                Quantity quantity = line.quantities().get(i);
+                Optional<Summary.Row> found = find(line, line.quantities().get(i));
                 for (String candidate : candidates) {
                     cell(
                             table,
-                            text(
-                                    line,
-                                    quantity,
-                                    candidate,
-                                    cell -> Summary.number(cell.value().median())));
+                            found.map(row -> row.medianText(candidate)).orElse(""));
                 }
                 for (String other : compared(quantities.get(i))) {
-                    cell(table, text(line, quantity, other, cell -> Summary.spread(cell.ratio())));
+                    cell(table, found.map(row -> row.ratioText(other)).orElse(""));
                 }
             }
             table.append('\n');
@@ -240,10 +232,6 @@ final class Overview {
 
     private static void cell(StringBuilder table, String text) {
         table.append(' ').append(text).append(" |");
-    }
-
-    private String text(Line line, Quantity quantity, String candidate, Function<Summary.Cell, String> ofCell) {
-        return find(line, quantity).map(row -> row.text(candidate, ofCell)).orElse("");
     }
 
     Optional<Summary.Row> find(Line line, Quantity quantity) {

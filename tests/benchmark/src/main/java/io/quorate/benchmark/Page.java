@@ -55,7 +55,7 @@ final class Page {
                 `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
                 """.formatted(
                         overview.headline(),
-                        names(),
+                        overview.candidates().stream().map(Summary::displayName).collect(Collectors.joining(" and ")),
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
                         overview.tables(),
                         conditions());
@@ -91,13 +91,6 @@ final class Page {
     private static String apacheOf(RunResult run) {
         String version = run.conditions().versions().getOrDefault(ServerUnderTest.Apache.NAME, "");
         return version.isEmpty() ? "" : " (ZooKeeper " + version.split("-", 2)[0] + ")";
-    }
-
-    private String names() {
-        return summary.candidates().stream()
-                .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
-                .map(Summary::displayName)
-                .collect(Collectors.joining(" and "));
     }
 
     private String all() {
@@ -148,14 +141,10 @@ final class Page {
                 .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
                 .toList();
         var table = new StringBuilder("| work |");
-        summary.candidates()
-                .forEach(candidate ->
-                        table.append(' ').append(Summary.displayName(candidate)).append(" |"));
+        summary.candidates().forEach(candidate -> cell(table, Summary.displayName(candidate)));
         for (String other : compared) {
-            table.append(" to ")
-                    .append(Summary.displayName(other))
-                    .append(" |")
-                    .append(earlier == null ? "" : " earlier |");
+            cell(table, "to " + Summary.displayName(other));
+            table.append(earlier == null ? "" : " earlier |");
         }
         table.append(" goal |\n| --- |")
                 .append(" ---: |".repeat(summary.candidates().size()));
@@ -166,10 +155,10 @@ final class Page {
             for (String candidate : summary.candidates()) {
                 cell(
                         table,
-                        row.text(candidate, cell -> Summary.number(cell.value().median())));
+                        row.medianText(candidate));
             }
             for (String other : compared) {
-                cell(table, row.text(other, cell -> Summary.spread(cell.ratio())));
+                cell(table, row.ratioText(other));
                 if (earlier != null) {
                     cell(table, earlier.ratio(row, other));
                 }

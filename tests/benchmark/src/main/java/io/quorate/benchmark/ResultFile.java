@@ -39,7 +39,7 @@ final class ResultFile {
             throws IOException {
         var json = new LinkedHashMap<String, Object>();
         json.put("started", started.truncatedTo(ChronoUnit.SECONDS).toString());
-        json.put("circumstances", conditions.json());
+        json.put("circumstances", conditions);
         json.put("samples", samples.stream().map(ResultFile::sample).toList());
         json.put("summary", summary.rows().stream().map(ResultFile::row).toList());
         Path file = Files.createDirectories(directory).resolve(NAME.format(started) + ".json");
@@ -114,17 +114,9 @@ final class ResultFile {
         json.put("workload", row.workload().name());
         json.put("quantity", row.quantity().toString());
         row.cells().forEach((candidate, cell) -> {
-            json.put(candidate, spread(cell.value()));
-            json.put(RATIO + candidate, spread(cell.ratio()));
+            json.put(candidate, cell.value());
+            json.put(RATIO + candidate, cell.ratio());
         });
-        return json;
-    }
-
-    private static Map<String, Object> spread(Spread spread) {
-        var json = new LinkedHashMap<String, Object>();
-        json.put("min", spread.min());
-        json.put("median", spread.median());
-        json.put("max", spread.max());
         return json;
     }
 }

@@ -1,11 +1,9 @@
 package io.quorate.benchmark;
 
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.workload.Deployment;
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Workload;
-import io.quorate.benchmark.workload.WorkloadFailure;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -44,7 +42,7 @@ final class Run {
             progress.println(workload.name() + ": " + workload.description());
             try {
                 takeTurns(workload);
-            } catch (LoadFailure | IOException | EnsembleFailure | WorkloadFailure e) {
+            } catch (IOException e) {
                 progress.println("  failed: " + e.getMessage());
                 failed.add(workload.name());
                 samples.removeIf(sample -> sample.workload().equals(workload));
@@ -59,7 +57,7 @@ final class Run {
         return failed;
     }
 
-    private void takeTurns(Workload workload) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+    private void takeTurns(Workload workload) throws IOException {
         var turns = new ArrayList<>(deployments.stream()
                 .filter(deployment -> workload.supports(deployment.candidate()))
                 .toList());
@@ -72,7 +70,7 @@ final class Run {
     }
 
     private void runRound(Deployment deployment, Workload workload, int round)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         try {
             if (round == 0) {
                 workload.warmUp(deployment, timing.warmUp());
@@ -82,8 +80,11 @@ final class Run {
                 printProgress(deployment, round, outcome);
             }
             deployment.awaitIdle();
-        } catch (LoadFailure | IOException | WorkloadFailure e) {
-            progress.println(deployment.logs());
+        } catch (IOException e) {
+            // The message of an ensemble's failure already has the log lines that matter.
+            if (!(e instanceof EnsembleFailure)) {
+                progress.println(deployment.logs());
+            }
             throw e;
         }
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// The machine and the options of a run.
+/// The machine and the options of a run. The names of the components are field names in result files.
 ///
 /// @param loadBefore the number of busy processors in the second before the run; negative if unknown
 /// @param fileSystem the file system of the servers' data, which determines the cost of a flush
@@ -84,7 +84,7 @@ record RunConditions(
         return text.toString();
     }
 
-    /// Reads the output of {@link #json()}.
+    /// Reads this record from a result file. Older files lack some fields.
     static RunConditions of(JsonNode json) {
         var options = new ArrayList<String>();
         json.path("jvmOptions").forEach(option -> options.add(option.asText()));
@@ -101,18 +101,5 @@ record RunConditions(
                 List.copyOf(options),
                 json.path("pace").asText(),
                 versions);
-    }
-
-    Map<String, Object> json() {
-        var json = new LinkedHashMap<String, Object>();
-        json.put("system", system);
-        json.put("processors", processors);
-        json.put("loadBefore", loadBefore);
-        json.put("java", java);
-        json.put("fileSystem", fileSystem);
-        json.put("jvmOptions", jvmOptions);
-        json.put("pace", pace);
-        json.put("versions", versions);
-        return json;
     }
 }

@@ -32,9 +32,6 @@ record RunResult(String started, RunConditions conditions, Summary summary) {
         Optional<Summary.Row> own = summary.rows().stream()
                 .filter(one -> one.sharesWorkloadWith(row) && one.quantity() == row.quantity())
                 .findFirst();
-        return !row.cells().containsKey(candidate)
-                ? ""
-                : own.map(one -> one.text(candidate, cell -> Summary.spread(cell.ratio())))
-                        .orElse("");
+        return row.cells().containsKey(candidate) ? own.map(one -> one.ratioText(candidate)).orElse("") : "";
     }
 }

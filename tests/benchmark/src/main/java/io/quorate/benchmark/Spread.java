@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Minimum, median and maximum over the rounds; NaN without rounds. With an even number of rounds, the median is the
-/// mean of the middle two.
+/// mean of the middle two. The names of the components are field names in result files.
 record Spread(double min, double median, double max) {
     static Spread of(List<Double> values) {
         if (values.isEmpty()) {

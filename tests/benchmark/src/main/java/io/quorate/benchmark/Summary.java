@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +26,16 @@ record Summary(List<String> candidates, List<Row> rows) {
             Quantity quantity,
             Map<String, Cell> cells,
             @Nullable Goal goal) {
-        /// Empty if the server did not run the workload.
-        String text(String candidate, Function<Cell, String> ofCell) {
+        /// The server's median. Empty if the server did not run the workload.
+        String medianText(String candidate) {
             Cell cell = cells.get(candidate);
-            return cell == null ? "" : ofCell.apply(cell);
+            return cell == null ? "" : number(cell.value().median());
+        }
+
+        /// The first server's ratio to this server. Empty if either did not run the workload.
+        String ratioText(String candidate) {
+            Cell cell = cells.get(candidate);
+            return cell == null ? "" : spread(cell.ratio());
         }
 
         boolean sharesWorkloadWith(Row other) {
@@ -136,10 +141,10 @@ record Summary(List<String> candidates, List<Row> rows) {
         var line = new StringBuilder(String.format("  %-16s", row.quantity()));
         for (String candidate : candidates) {
             line.append(String.format(
-                    "%11s", row.text(candidate, cell -> number(cell.value().median()))));
+                    "%11s", row.medianText(candidate)));
         }
         for (String candidate : candidates.subList(1, candidates.size())) {
-            line.append(String.format("%26s", row.text(candidate, cell -> spread(cell.ratio()))));
+            line.append(String.format("%26s", row.ratioText(candidate)));
         }
         return line.append("   ").append(row.goalText()).toString().stripTrailing();
     }

@@ -57,7 +57,7 @@ final class SummaryTest {
         }
         Summary.Row row =
                 Summary.of(List.of("Quorate", "Apache"), samples).rows().getFirst();
-        assertThat(row.text("Apache", cell -> Summary.spread(cell.ratio()))).isEqualTo("1.00 (1.00 to 1.00)");
+        assertThat(row.ratioText("Apache")).isEqualTo("1.00 (1.00 to 1.00)");
     }
 
     @Test

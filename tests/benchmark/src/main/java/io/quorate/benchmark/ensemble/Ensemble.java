@@ -38,7 +38,8 @@ public final class Ensemble {
         }
     }
 
-    private Ensemble(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses) throws IOException {
+    /// Configures new servers without starting them.
+    public Ensemble(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses) throws IOException {
         this.candidate = candidate;
         this.spec = spec;
         this.serverProcesses = serverProcesses;
@@ -49,9 +50,9 @@ public final class Ensemble {
     /// Starts the processes and waits until they serve. Retries with other ports, because another program may take a
     /// port before its server binds it.
     public static Ensemble start(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses)
-            throws IOException, EnsembleFailure {
+            throws IOException {
         for (int attempt = 1; ; attempt++) {
-            Ensemble ensemble = prepare(candidate, spec, serverProcesses);
+            var ensemble = new Ensemble(candidate, spec, serverProcesses);
             ensemble.launch();
             try {
                 ensemble.roles();
@@ -63,12 +64,6 @@ public final class Ensemble {
                 }
             }
         }
-    }
-
-    /// Configures new servers without starting them.
-    public static Ensemble prepare(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses)
-            throws IOException {
-        return new Ensemble(candidate, spec, serverProcesses);
     }
 
     /// Starts each stopped server on its existing data. Does not wait.
@@ -182,7 +177,7 @@ public final class Ensemble {
 
     /// Waits until the servers are idle, for two minutes at most: a large snapshot or the JIT compiler can run long
     /// after the last reply. Then writes all dirty pages, so that they do not slow down the next measurement.
-    public void awaitIdle() throws IOException, EnsembleFailure {
+    public void awaitIdle() throws IOException {
         long deadline = System.nanoTime() + IDLE_TIMEOUT.toNanos();
         boolean idle = false;
         while (!idle && System.nanoTime() < deadline) {
@@ -195,7 +190,7 @@ public final class Ensemble {
     }
 
     /// The resources that the servers have used so far.
-    public Usage usage() throws IOException, EnsembleFailure {
+    public Usage usage() throws IOException {
         long allocated = 0;
         for (Server server : servers) {
             allocated += server.jvmMonitor().allocatedBytes();
@@ -209,7 +204,7 @@ public final class Ensemble {
     }
 
     /// The live heap of all servers, after a full collection of each.
-    public long liveBytes() throws IOException, EnsembleFailure {
+    public long liveBytes() throws IOException {
         long live = 0;
         for (Server server : servers) {
             live += server.jvmMonitor().liveBytes();

@@ -36,7 +36,7 @@ final class JvmMonitor implements AutoCloseable {
 
     /// The address is trusted: it comes from a child process.
     @SuppressWarnings("BanJNDI")
-    static JvmMonitor of(ProcessHandle process) throws IOException, EnsembleFailure {
+    static JvmMonitor of(ProcessHandle process) throws IOException {
         try {
             VirtualMachine machine = VirtualMachine.attach(Long.toString(process.pid()));
             try {
@@ -51,7 +51,7 @@ final class JvmMonitor implements AutoCloseable {
     }
 
     /// The bytes allocated since the start, including by exited threads. Independent of garbage collection.
-    long allocatedBytes() throws IOException, EnsembleFailure {
+    long allocatedBytes() throws IOException {
         try {
             return (Long) beans.getAttribute(new ObjectName(THREADS), "TotalThreadAllocatedBytes");
         } catch (JMException e) {
@@ -60,7 +60,7 @@ final class JvmMonitor implements AutoCloseable {
     }
 
     /// The live heap, after a full collection.
-    long liveBytes() throws IOException, EnsembleFailure {
+    long liveBytes() throws IOException {
         try {
             var histogram = (String) beans.invoke(
                     new ObjectName(DIAGNOSTICS), "gcClassHistogram", new Object[] {new String[0]}, new String[] {

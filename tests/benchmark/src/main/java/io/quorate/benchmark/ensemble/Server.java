@@ -67,7 +67,7 @@ final class Server {
     }
 
     /// The first call starts the management agent of the server's JVM.
-    JvmMonitor jvmMonitor() throws IOException, EnsembleFailure {
+    JvmMonitor jvmMonitor() throws IOException {
         if (jvmMonitor == null) {
             jvmMonitor = JvmMonitor.of(process());
         }

@@ -5,7 +5,6 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
@@ -22,7 +21,6 @@ final class Replies {
     private static final int TYPE_AT = 4;
     private static final int PATH_AT = 8;
     private static final int HEADER_BYTES = 16;
-    private static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, Znodes.CONTENT_BYTES, 0, 1);
 
     private static final byte[] MANY_NAMES = Znodes.manyNames();
 
@@ -123,7 +121,7 @@ final class Replies {
                         .map(each -> new Response.Result(each.op(), ErrorCode.OK, body(each)))
                         .toList());
             case Request.Create create -> new Response.Path(create.path());
-            case Request.SetData _ -> new Response.StatOnly(STAT);
+            case Request.SetData _ -> new Response.StatOnly(Znodes.STAT);
             case Request.WatchSelection _ -> new Response.WatchAdded();
             case Request _ -> new Response.Empty();
         };

@@ -33,9 +33,6 @@ final class Connection implements AutoCloseable {
 
     private static final int ERROR_AT = 12;
 
-    /// The xid of a watch event.
-    private static final int NOTIFICATION = -1;
-
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /// Shared by the connections of a thread, and empty between their calls.
@@ -132,7 +129,7 @@ final class Connection implements AutoCloseable {
     }
 
     /// Waits for the connect response. Blocks for at most the reply timeout.
-    static Connection open(Connecting connecting, Selector selector, Buffers buffers) throws IOException, LoadFailure {
+    static Connection open(Connecting connecting, Selector selector, Buffers buffers) throws IOException {
         try {
             TlsLayer tls = connecting.tls();
             InputStream answer = tls == null
@@ -140,13 +137,13 @@ final class Connection implements AutoCloseable {
                     : new ByteArrayInputStream(tls.readFirstRecord());
             awaitSession(connecting.server(), new DataInputStream(answer));
             return new Connection(connecting, selector, buffers);
-        } catch (IOException | LoadFailure | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             connecting.channel().close();
             throw e;
         }
     }
 
-    static void awaitSession(Endpoint server, DataInputStream answer) throws IOException, LoadFailure {
+    static void awaitSession(Endpoint server, DataInputStream answer) throws IOException {
         try {
             int length = answer.readInt();
             if (length < 0 || length > HANDSHAKE_LIMIT_BYTES) {
@@ -157,16 +154,10 @@ final class Connection implements AutoCloseable {
                 throw new LoadFailure(server + " refused a new session");
             }
         } catch (EOFException e) {
-            throw failure(server + " closed the connection instead of opening a session", e);
+            throw new LoadFailure(server + " closed the connection instead of opening a session", e);
         } catch (SocketTimeoutException e) {
-            throw failure(server + " did not answer the handshake in time", e);
+            throw new LoadFailure(server + " did not answer the handshake in time", e);
         }
-    }
-
-    private static LoadFailure failure(String message, Exception cause) {
-        var failure = new LoadFailure(message);
-        failure.initCause(cause);
-        return failure;
     }
 
     /// Switches to new work. All earlier requests must have their replies.
@@ -254,7 +245,7 @@ final class Connection implements AutoCloseable {
     }
 
     /// Reads the available replies and counts them.
-    void receive() throws IOException, LoadFailure {
+    void receive() throws IOException {
         ByteBuffer in = buffers.in().clear().put(unread);
         unread = NOTHING;
         int read = tls == null ? channel.read(in) : tls.read(in);
@@ -288,8 +279,8 @@ final class Connection implements AutoCloseable {
 
     private void onReply(ByteBuffer in, int at, int length, long now) throws LoadFailure {
         int replyXid = in.getInt(at);
-        int xid = replyXid == Template.PING_XID ? firstUnanswered : replyXid;
-        if (xid == NOTIFICATION) {
+        int xid = replyXid == ClientCodec.PING_XID ? firstUnanswered : replyXid;
+        if (xid == ClientCodec.NOTIFICATION_XID) {
             work.onWatchEvent();
             return;
         }

@@ -61,7 +61,7 @@ public final class FirstReply {
                 if (load.run(once, 1, Load.UNTIL_EXHAUSTED).errorCount() == 0) {
                     return true;
                 }
-            } catch (IOException | LoadFailure e) {
+            } catch (IOException e) {
                 // The server is not ready yet.
             }
             LockSupport.parkNanos(Math.max(PAUSE_NANOS, (System.nanoTime() - begin) / PAUSES_PER_WAIT));

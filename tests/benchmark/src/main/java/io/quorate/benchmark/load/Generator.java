@@ -19,12 +19,12 @@ public final class Generator implements AutoCloseable {
     }
 
     /// Opens `clients` sessions, round-robin over the servers, starting with the first.
-    public static Generator connect(List<Endpoint> servers, int clients, int threads) throws IOException, LoadFailure {
+    public static Generator connect(List<Endpoint> servers, int clients, int threads) throws IOException {
         return connect(servers, clients, threads, Load.Timeouts.DEFAULT);
     }
 
     public static Generator connect(List<Endpoint> servers, int clients, int threads, Load.Timeouts timeouts)
-            throws IOException, LoadFailure {
+            throws IOException {
         int used = Math.min(threads, clients);
         var generator = new Generator(used);
         var connecting = new ArrayList<Future<Load>>();
@@ -40,7 +40,7 @@ public final class Generator implements AutoCloseable {
                 generator.loads.add(result(each));
             }
             return generator;
-        } catch (IOException | LoadFailure | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             generator.close();
             throw e;
         }
@@ -53,13 +53,13 @@ public final class Generator implements AutoCloseable {
 
     /// Like {@link Load#run}, with one work per client, in the order of connection. Blocks.
     public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos)
-            throws IOException, LoadFailure {
+            throws IOException {
         return run(works, inFlight, 0, sendNanos);
     }
 
     /// Like {@link Load#run} with a fixed rate.
     public LoadStats run(List<? extends RequestSource> works, int inFlight, double perSecond, long sendNanos)
-            throws IOException, LoadFailure {
+            throws IOException {
         var running = new ArrayList<Future<LoadStats>>();
         for (int thread = 0; thread < loads.size(); thread++) {
             Load load = loads.get(thread);
@@ -72,7 +72,7 @@ public final class Generator implements AutoCloseable {
     }
 
     /// Waits for all threads and adds up their results.
-    static LoadStats sum(List<Future<LoadStats>> running) throws IOException, LoadFailure {
+    static LoadStats sum(List<Future<LoadStats>> running) throws IOException {
         var sum = new LoadStats();
         for (Future<LoadStats> each : running) {
             sum.add(result(each));
@@ -80,23 +80,22 @@ public final class Generator implements AutoCloseable {
         return sum;
     }
 
-    private static <T> T result(Future<T> running) throws IOException, LoadFailure {
+    private static <T> T result(Future<T> running) throws IOException {
         try {
             return running.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LoadFailure("interrupted");
         } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case LoadFailure failure -> throw failure;
-                case IOException failure -> throw failure;
-                case null, default -> throw new IllegalStateException(e);
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
             }
+            throw new IllegalStateException(e);
         }
     }
 
     /// Closes all sessions, so that none expires during the next measurement. No request may follow.
-    public void closeSessions() throws IOException, LoadFailure {
+    public void closeSessions() throws IOException {
         for (Load load : loads) {
             load.closeSessions();
         }

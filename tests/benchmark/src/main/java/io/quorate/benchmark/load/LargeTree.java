@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,7 +58,7 @@ public final class LargeTree {
         return reads(false, new RandomOrder(znodes, seed));
     }
 
-    private static RequestSource reads(boolean watch, Order order) {
+    private static RequestSource reads(boolean watch, IntSupplier order) {
         byte[] start = ByteBuffer.allocate(Integer.BYTES + CONTENT.length)
                 .putInt(CONTENT.length)
                 .put(CONTENT)
@@ -75,12 +76,7 @@ public final class LargeTree {
                 new RandomOrder(znodes, seed));
     }
 
-    /// Returns the number of the next znode, or a negative number at the end.
-    private interface Order {
-        int next();
-    }
-
-    private static final class InOrder implements Order {
+    private static final class InOrder implements IntSupplier {
         private final int end;
         private int next;
 
@@ -90,13 +86,13 @@ public final class LargeTree {
         }
 
         @Override
-        public int next() {
+        public int getAsInt() {
             return next < end ? next++ : -1;
         }
     }
 
     /// Deterministic for a seed, so that all servers get the same requests.
-    private static final class RandomOrder implements Order {
+    private static final class RandomOrder implements IntSupplier {
         private final int znodes;
         private int state;
 
@@ -106,7 +102,7 @@ public final class LargeTree {
         }
 
         @Override
-        public int next() {
+        public int getAsInt() {
             // Marsaglia's xorshift: cheap, and consecutive znodes are far apart in the tree.
             state ^= state << 13;
             state ^= state >>> 17;
@@ -124,9 +120,10 @@ public final class LargeTree {
         private final Template template;
         private final ByteBuffer start;
         private final int bytes;
-        private final Order order;
+        private final IntSupplier order;
 
-        private Numbered(Request request, byte[] start, int bytes, Order order) {
+        /// @param order supplies the number of the next znode, or a negative number at the end
+        private Numbered(Request request, byte[] start, int bytes, IntSupplier order) {
             template = Template.of(request);
             this.start = ByteBuffer.wrap(start);
             this.bytes = bytes;
@@ -135,7 +132,7 @@ public final class LargeTree {
 
         @Override
         public boolean next(int xid, ByteBuffer out) {
-            int number = order.next();
+            int number = order.getAsInt();
             if (number < 0) {
                 return false;
             }

@@ -52,16 +52,16 @@ public final class Load implements AutoCloseable {
     }
 
     /// Opens `count` sessions, round-robin over the servers, starting with the first.
-    public static Load connect(List<Endpoint> servers, int count) throws IOException, LoadFailure {
+    public static Load connect(List<Endpoint> servers, int count) throws IOException {
         return connect(servers, count, Timeouts.DEFAULT);
     }
 
-    static Load connect(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException, LoadFailure {
+    static Load connect(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException {
         return connect(servers, count, timeouts, new Connection.Buffers(BUFFER_BYTES));
     }
 
     static Load connect(List<Endpoint> servers, int count, Timeouts timeouts, Connection.Buffers buffers)
-            throws IOException, LoadFailure {
+            throws IOException {
         var load = new Load(Selector.open(), buffers, timeouts.replyTimeoutMillis());
         try {
             long pingedAt = System.nanoTime();
@@ -74,14 +74,14 @@ public final class Load implements AutoCloseable {
                 }
             }
             return load;
-        } catch (IOException | LoadFailure | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             load.close();
             throw e;
         }
     }
 
     /// Opens several sessions at once, so that the server needs only one flush for them.
-    private void openSessions(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException, LoadFailure {
+    private void openSessions(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException {
         var connecting = new ArrayList<Connection.Connecting>();
         try {
             for (int i = connections.size(); connecting.size() < count; i++) {
@@ -90,7 +90,7 @@ public final class Load implements AutoCloseable {
             for (Connection.Connecting each : connecting) {
                 connections.add(Connection.open(each, selector, buffers));
             }
-        } catch (IOException | LoadFailure e) {
+        } catch (IOException e) {
             for (Connection.Connecting each : connecting) {
                 each.channel().close();
             }
@@ -106,11 +106,11 @@ public final class Load implements AutoCloseable {
     }
 
     /// Closes all sessions, so that none expires during the next measurement. No request may follow.
-    void closeSessions() throws IOException, LoadFailure {
+    void closeSessions() throws IOException {
         sendToAll(OpCode.CLOSE_SESSION);
     }
 
-    private void sendToAll(OpCode op) throws IOException, LoadFailure {
+    private void sendToAll(OpCode op) throws IOException {
         List<Script> once =
                 connections.stream().map(_ -> Script.of(new Request.Bare(op))).toList();
         run(once, 1, UNTIL_EXHAUSTED);
@@ -121,7 +121,7 @@ public final class Load implements AutoCloseable {
     ///
     /// @throws LoadFailure if the servers time out, close a connection, or reply out of order
     public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos)
-            throws IOException, LoadFailure {
+            throws IOException {
         return run(works, inFlight, 0, sendNanos);
     }
 
@@ -130,7 +130,7 @@ public final class Load implements AutoCloseable {
     ///
     /// @param perSecond the rate of all connections together; 0 for no limit
     public LoadStats run(List<? extends RequestSource> works, int inFlight, double perSecond, long sendNanos)
-            throws IOException, LoadFailure {
+            throws IOException {
         if (works.size() != connections.size()) {
             throw new IllegalArgumentException(works.size() + " works for " + connections.size() + " connections");
         }
@@ -201,7 +201,7 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    private void serve(int inFlight, boolean timeIsUp) throws IOException, LoadFailure {
+    private void serve(int inFlight, boolean timeIsUp) throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
             if (key.attachment() instanceof Connection connection) {
                 if (key.isReadable()) {

@@ -1,10 +1,16 @@
 package io.quorate.benchmark.load;
 
-/// A server has timed out, closed a connection or replied out of order, so the measurement cannot continue.
-public final class LoadFailure extends Exception {
+import java.io.IOException;
+
+/// A server has timed out, closed a connection or sent a reply that makes the measurement invalid.
+public final class LoadFailure extends IOException {
     private static final long serialVersionUID = 1L;
 
     public LoadFailure(String message) {
         super(message);
+    }
+
+    LoadFailure(String message, Exception cause) {
+        super(message, cause);
     }
 }

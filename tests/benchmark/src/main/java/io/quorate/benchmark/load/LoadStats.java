@@ -47,6 +47,13 @@ public final class LoadStats {
         return errors.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /// @param description the start of the failure's message, which ends with the errors
+    public void requireNoErrors(String description) throws LoadFailure {
+        if (!errors.isEmpty()) {
+            throw new LoadFailure(description + ": " + errors());
+        }
+    }
+
     /// A negative latency counts as 0: the clocks of two CPUs may differ slightly.
     public void recordSuccess(long latencyNanos) {
         latencies.recordValue(Math.max(0, latencyNanos));

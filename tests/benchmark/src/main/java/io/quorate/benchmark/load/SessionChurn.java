@@ -34,7 +34,7 @@ public final class SessionChurn {
     }
 
     /// Blocks for about `nanos`. Each client opens at least one session, and each session counts as one operation.
-    public static LoadStats run(Endpoint server, int clients, long nanos) throws IOException, LoadFailure {
+    public static LoadStats run(Endpoint server, int clients, long nanos) throws IOException {
         long end = System.nanoTime() + nanos;
         Callable<LoadStats> client = () -> repeatUntil(end, server);
         try (var threads = Executors.newFixedThreadPool(clients)) {
@@ -46,7 +46,7 @@ public final class SessionChurn {
         }
     }
 
-    private static LoadStats repeatUntil(long end, Endpoint server) throws IOException, LoadFailure {
+    private static LoadStats repeatUntil(long end, Endpoint server) throws IOException {
         var stats = new LoadStats();
         long begin = System.nanoTime();
         long now = begin;
@@ -60,7 +60,7 @@ public final class SessionChurn {
         return stats;
     }
 
-    private static void openAndClose(Endpoint server) throws IOException, LoadFailure {
+    private static void openAndClose(Endpoint server) throws IOException {
         try (Socket socket = server.newSocket()) {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(Load.Timeouts.DEFAULT.replyTimeoutMillis());

@@ -16,10 +16,6 @@ final class Template {
     private static final int XID_AT = 4;
     private static final int PATH_AT = 16;
 
-    /// The xid of a ping and its reply. With any other xid, ZooKeeper counts the ping as outstanding forever, and
-    /// eventually stops reading.
-    static final int PING_XID = -2;
-
     private final byte[] frame;
     private final boolean ping;
 
@@ -39,7 +35,8 @@ final class Template {
     void put(int xid, ByteBuffer out) {
         int at = out.position();
         out.put(frame);
-        out.putInt(at + XID_AT, ping ? PING_XID : xid);
+        // With any other xid, ZooKeeper counts a ping as outstanding forever, and eventually stops reading.
+        out.putInt(at + XID_AT, ping ? ClientCodec.PING_XID : xid);
     }
 
     /// The position of a fixed-width number in a path: `digits` digits that end before byte `end`.

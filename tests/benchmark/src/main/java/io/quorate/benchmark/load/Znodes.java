@@ -33,10 +33,10 @@ public final class Znodes {
     /// The bytes of a reply before its body.
     private static final int BEFORE_BODY_BYTES = 16;
 
-    /// The deletes per multi, which keeps it far below {@link Work#MAX_FRAME_BYTES}.
+    /// The deletes per multi, which keeps it far below {@link RequestSource#MAX_FRAME_BYTES}.
     private static final int DELETES_AT_ONCE = 200;
 
-    private static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, CONTENT_BYTES, 0, 1);
+    public static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, CONTENT_BYTES, 0, 1);
 
     private Znodes() {}
 
@@ -129,7 +129,7 @@ public final class Znodes {
                 IntStream.range(0, MANY).mapToObj(Integer::toString).toList()));
     }
 
-    private static byte[] body(Response response) {
+    static byte[] body(Response response) {
         var out = new JuteWriter();
         ClientCodec.writeMessage(new ServerMessage.Reply(1, new Zxid(1), ErrorCode.OK, response), out);
         byte[] message = out.toByteArray();

@@ -4,7 +4,6 @@ import io.quorate.benchmark.load.Creations;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Znodes;
 import io.quorate.protocol.client.Request;
-import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,11 +15,6 @@ record Creates() implements Traffic {
     @Override
     public String name() {
         return "create";
-    }
-
-    @Override
-    public List<String> znodes(String parent) {
-        return List.of();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerProcesses;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
@@ -9,8 +8,6 @@ import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.LoadFailure;
-import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.RequestSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +54,7 @@ public final class Deployment {
     }
 
     /// Returns the running servers, with their data, if they match the specification. Otherwise starts new ones.
-    Ensemble servers(EnsembleSpec wanted) throws IOException, EnsembleFailure, LoadFailure {
+    Ensemble servers(EnsembleSpec wanted) throws IOException {
         Ensemble found = running;
         if (found != null && wanted.equals(spec)) {
             return found;
@@ -75,23 +72,17 @@ public final class Deployment {
     }
 
     /// Creates a {@link LargeTree}.
-    static void fill(Endpoint leader, int znodes) throws IOException, LoadFailure {
+    static void fill(Endpoint leader, int znodes) throws IOException {
         try (Generator first = Generator.connect(List.of(leader), 1, 1)) {
-            expectNoError(first.run(List.of(LargeTree.parents(znodes)), FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED));
+            first.run(List.of(LargeTree.parents(znodes)), FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED).requireNoErrors("errors while filling the tree");
             first.closeSessions();
         }
         try (Generator clients = Generator.connect(List.of(leader), FILLING_CLIENTS, 1)) {
             List<RequestSource> works = IntStream.range(0, FILLING_CLIENTS)
                     .mapToObj(client -> LargeTree.fill(firstZnodeOf(client, znodes), firstZnodeOf(client + 1, znodes)))
                     .toList();
-            expectNoError(clients.run(works, FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED));
+            clients.run(works, FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED).requireNoErrors("errors while filling the tree");
             clients.closeSessions();
-        }
-    }
-
-    private static void expectNoError(LoadStats stats) throws LoadFailure {
-        if (stats.errorCount() > 0) {
-            throw new LoadFailure("errors while filling the tree: " + stats.errors());
         }
     }
 
@@ -102,7 +93,7 @@ public final class Deployment {
     /// Replaces the running servers with new ones, which the caller must start.
     Ensemble prepare(EnsembleSpec wanted) throws IOException {
         discard();
-        Ensemble prepared = Ensemble.prepare(candidate, wanted, processes);
+        Ensemble prepared = new Ensemble(candidate, wanted, processes);
         running = prepared;
         return prepared;
     }
@@ -113,7 +104,7 @@ public final class Deployment {
     }
 
     /// Waits until the running servers, if any, are idle.
-    public void awaitIdle() throws IOException, EnsembleFailure {
+    public void awaitIdle() throws IOException {
         if (running != null) {
             running.awaitIdle();
         }

@@ -28,11 +28,6 @@ record DiskFlush() implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException {
-        measure(deployment, duration);
-    }
-
-    @Override
     public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         var latencies = new LoadStats();
         ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES);

@@ -1,11 +1,9 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.FirstReply;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -29,12 +27,12 @@ record Failover(EnsembleSpec spec, Map<Quantity, Goal> goals) implements Workloa
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         once(deployment.servers(spec));
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble ensemble = deployment.servers(spec);
         long[] nanos = new long[TIMES];
         for (int i = 0; i < TIMES; i++) {
@@ -44,7 +42,7 @@ record Failover(EnsembleSpec spec, Map<Quantity, Goal> goals) implements Workloa
         return new Outcome(Map.of(Quantity.TIME, nanos[TIMES / 2] / 1e6), Map.of());
     }
 
-    private static long once(Ensemble ensemble) throws IOException, LoadFailure, EnsembleFailure {
+    private static long once(Ensemble ensemble) throws IOException {
         // Waits until all servers are serving again.
         Endpoint leader = ensemble.leader();
         long begin = System.nanoTime();

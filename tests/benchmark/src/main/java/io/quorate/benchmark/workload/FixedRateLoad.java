@@ -1,8 +1,6 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -42,14 +40,14 @@ final class FixedRateLoad implements Workload {
 
     @Override
     public void warmUp(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         steady.warmUp(deployment, duration);
         slowest = Math.min(slowest, steady.measure(deployment, duration).figure(Quantity.OPERATIONS));
     }
 
     @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         ClientLayout layout = steady.layout();
         var unlimited = new ClientLayout(layout.spec(), layout.clients(), MAX_IN_FLIGHT, layout.placement());
         return new SteadyLoad(steady.traffic(), unlimited, Map.of()).measure(deployment, duration, slowest / 2);

@@ -1,14 +1,12 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.RequestSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,7 +72,7 @@ record HeapPerObject(Kind kind) implements Workload {
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.prepare(EnsembleSpec.STANDALONE.sizedFor(kind.count));
         server.launch();
         Endpoint address = server.leader();
@@ -95,7 +93,7 @@ record HeapPerObject(Kind kind) implements Workload {
         return new Outcome(Map.of(Quantity.HEAP, (double) grown / kind.count), Map.of());
     }
 
-    private static long watches(Ensemble server, Endpoint address) throws IOException, LoadFailure, EnsembleFailure {
+    private static long watches(Ensemble server, Endpoint address) throws IOException {
         Deployment.fill(address, WATCHED_ZNODES);
         try (Generator watchers = Generator.connect(List.of(address), WATCHERS, 1)) {
             long before = server.liveBytes();

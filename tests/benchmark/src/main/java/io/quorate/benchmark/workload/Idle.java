@@ -1,9 +1,7 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -30,13 +28,13 @@ record Idle() implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         deployment.servers(EnsembleSpec.ENSEMBLE);
         LockSupport.parkNanos(duration.toNanos());
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble ensemble = deployment.servers(EnsembleSpec.ENSEMBLE);
         long before = ensemble.cpuNanos();
         long begin = System.nanoTime();

@@ -2,7 +2,6 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.load.Locking;
 import io.quorate.benchmark.load.RequestSource;
-import java.util.List;
 
 /// The lock recipe, with five clients per lock.
 record Locks() implements Traffic {
@@ -11,11 +10,6 @@ record Locks() implements Traffic {
     @Override
     public String name() {
         return "lock";
-    }
-
-    @Override
-    public List<String> znodes(String parent) {
-        return List.of();
     }
 
     @Override

@@ -2,11 +2,9 @@ package io.quorate.benchmark.workload;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.Repeated;
 import io.quorate.model.OpCode;
@@ -62,13 +60,13 @@ final class Pings implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, EnsembleFailure, LoadFailure {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         deployment.servers(EnsembleSpec.STANDALONE);
     }
 
     /// Runs twice; the first run warms up the server.
     @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         try (Generator clients =
                 Generator.connect(List.of(server.leader()), sessions, deployment.generatorThreads(), TIMEOUTS)) {

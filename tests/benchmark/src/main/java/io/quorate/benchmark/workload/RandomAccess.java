@@ -2,7 +2,6 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.RequestSource;
-import java.util.List;
 
 /// getData or setData of random znodes of a large tree.
 ///
@@ -11,11 +10,6 @@ record RandomAccess(boolean writes, int znodes, int used) implements Traffic {
     @Override
     public String name() {
         return (writes ? "set" : "get") + (used < znodes ? "-hot" : "");
-    }
-
-    @Override
-    public List<String> znodes(String parent) {
-        return List.of();
     }
 
     @Override

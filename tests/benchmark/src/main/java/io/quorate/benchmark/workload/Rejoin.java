@@ -1,7 +1,6 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
@@ -39,14 +38,8 @@ record Rejoin(EnsembleSpec spec) implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        measure(deployment, duration);
-    }
-
-    @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         Ensemble ensemble = deployment.servers(spec);
         Endpoint leader = ensemble.leader();
         Endpoint follower = ensemble.first(Mode.FOLLOWER);
@@ -65,7 +58,7 @@ record Rejoin(EnsembleSpec spec) implements Workload {
             client.closeSessions();
         }
         if (!ensemble.leader().equals(leader)) {
-            throw new WorkloadFailure(name() + ": the leader changed during the restart of a follower");
+            throw new LoadFailure(name() + ": the leader changed during the restart of a follower");
         }
         return new Outcome(Map.of(Quantity.MAX, longestMillis), errors);
     }

@@ -1,14 +1,12 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.Limited;
 import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.RequestSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -88,7 +86,7 @@ record ResidentMemory(State state, EnsembleSpec spec) implements Workload {
 
     @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         deployment.discard();
         Ensemble ensemble = deployment.servers(spec);
         return switch (state) {
@@ -135,7 +133,7 @@ record ResidentMemory(State state, EnsembleSpec spec) implements Workload {
         };
     }
 
-    private void burst(Ensemble ensemble) throws IOException, LoadFailure, EnsembleFailure {
+    private void burst(Ensemble ensemble) throws IOException {
         Deployment.fill(ensemble.leader(), ZNODES);
         try (Generator clients = clients(ensemble)) {
             clients.run(each(client -> new Limited(sets(client), BURST / CLIENTS)), IN_FLIGHT, Load.UNTIL_EXHAUSTED);
@@ -143,7 +141,7 @@ record ResidentMemory(State state, EnsembleSpec spec) implements Workload {
         }
     }
 
-    private static Generator clients(Ensemble ensemble) throws IOException, LoadFailure, EnsembleFailure {
+    private static Generator clients(Ensemble ensemble) throws IOException {
         return Generator.connect(List.of(ensemble.leader()), CLIENTS, 1);
     }
 

@@ -1,10 +1,8 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.FirstReply;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -23,12 +21,12 @@ record Restart(String name, EnsembleSpec spec, Map<Quantity, Goal> goals) implem
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         deployment.servers(spec);
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.servers(spec);
         server.killAll();
         long begin = System.nanoTime();

@@ -2,7 +2,6 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Distance;
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.FirstReply;
@@ -53,13 +52,13 @@ record RollingRestart(int znodes) implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         deployment.servers(spec());
     }
 
     @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         Ensemble ensemble = deployment.servers(spec());
         double returning = 0;
         double missed = 0;
@@ -92,7 +91,7 @@ record RollingRestart(int znodes) implements Workload {
 
     /// Writes until all servers are serving again.
     private void write(Ensemble ensemble, List<Endpoint> servers, Map<String, Long> errors)
-            throws IOException, LoadFailure {
+            throws IOException {
         try (var threads = Executors.newSingleThreadExecutor();
                 Generator clients = Generator.connect(servers, CLIENTS, 1)) {
             Future<Endpoint> allServing = threads.submit(ensemble::leader);

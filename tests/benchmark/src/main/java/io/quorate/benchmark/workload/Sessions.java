@@ -1,11 +1,9 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.ensemble.Usage;
-import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.SessionChurn;
 import java.io.IOException;
@@ -35,12 +33,7 @@ record Sessions(int clients) implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        measure(deployment, duration);
-    }
-
-    @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         Usage before = server.usage();
         LoadStats stats = SessionChurn.run(server.leader(), clients, duration.toNanos());

@@ -1,8 +1,6 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +54,7 @@ final class Snapshots implements Workload {
 
     @Override
     public void warmUp(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         SteadyLoad undisturbed = sets(WITH.withoutSnapshots());
         undisturbed.warmUp(deployment, duration.dividedBy(2));
         var outcomes = new ArrayList<Outcome>();
@@ -70,7 +68,7 @@ final class Snapshots implements Workload {
 
     @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         Outcome with = sets(WITH).measure(deployment, LONG_ENOUGH, PER_SECOND);
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
         for (Quantity quantity : new Quantity[] {Quantity.P50, Quantity.P999, Quantity.MAX}) {

@@ -1,11 +1,9 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.FirstReply;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -39,12 +37,12 @@ record Start() implements Workload {
 
     /// The first start loads the files into the page cache.
     @Override
-    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         measure(deployment, Duration.ZERO);
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.prepare(EnsembleSpec.STANDALONE);
         long begin = System.nanoTime();
         server.launch();

@@ -1,12 +1,10 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.ensemble.Usage;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Script;
@@ -60,7 +58,7 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
 
     @Override
     public void warmUp(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         int clients = Math.max(layout.clients(), WARM_UP_CLIENTS);
         int inFlight = Math.max(layout.inFlight(), WARM_UP_IN_FLIGHT / clients);
         var warmUpLayout =
@@ -77,13 +75,13 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
 
     @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         return measure(deployment, duration, 0);
     }
 
     /// @param perSecond as for {@link Load#run}
     Outcome measure(Deployment deployment, Duration duration, double perSecond)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         Ensemble ensemble = deployment.servers(layout.spec());
         String prefix = "/benchmark-" + deployment.newNumber() + "-";
         prepare(ensemble, "setting up", client -> setUp(prefix + client));
@@ -108,7 +106,7 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
 
     /// A few clients at the leader do the set-up and clean-up for all: thousands would slow each other down.
     private void prepare(Ensemble ensemble, String what, IntFunction<Stream<Request>> ofClient)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         int setupClients = Math.min(layout.clients(), SETUP_CLIENTS);
         try (Generator few = Generator.connect(List.of(ensemble.leader()), setupClients, 1)) {
             List<Script> scripts = IntStream.range(0, setupClients)
@@ -118,10 +116,7 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
                             .flatMap(ofClient::apply))
                     .map(requests -> new Script(requests.iterator()))
                     .toList();
-            LoadStats stats = few.run(scripts, SETUP_IN_FLIGHT, Load.UNTIL_EXHAUSTED);
-            if (stats.errorCount() > 0) {
-                throw new WorkloadFailure(name() + ": errors while " + what + ": " + stats.errors());
-            }
+            few.run(scripts, SETUP_IN_FLIGHT, Load.UNTIL_EXHAUSTED).requireNoErrors(name() + ": errors while " + what);
             few.closeSessions();
         }
     }

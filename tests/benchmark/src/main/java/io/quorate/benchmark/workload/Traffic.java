@@ -12,7 +12,9 @@ interface Traffic {
     String name();
 
     /// The znodes to create below the parent before the measurement.
-    List<String> znodes(String parent);
+    default List<String> znodes(String parent) {
+        return List.of();
+    }
 
     RequestSource work(Place place);
 

@@ -1,14 +1,11 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.LoadFailure;
-import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Script;
 import io.quorate.benchmark.load.Watching;
@@ -50,14 +47,8 @@ record WatchFanOut(int watchers) implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        measure(deployment, duration);
-    }
-
-    @Override
     public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+            throws IOException {
         Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         List<Endpoint> address = List.of(server.leader());
         String znode = "/event-" + deployment.newNumber();
@@ -81,7 +72,7 @@ record WatchFanOut(int watchers) implements Workload {
     }
 
     /// @return the nanoseconds from sending the write until the last client has its event
-    private long fire(Generator clients, String znode) throws IOException, LoadFailure, WorkloadFailure {
+    private long fire(Generator clients, String znode) throws IOException {
         var waiting = new ArrayList<Watching>();
         long[] sentAt = new long[1];
         Stream<Request> change = Stream.generate(() -> {
@@ -97,13 +88,10 @@ record WatchFanOut(int watchers) implements Workload {
     }
 
     private void run(Generator clients, RequestSource first, Supplier<RequestSource> others)
-            throws IOException, LoadFailure, WorkloadFailure {
+            throws IOException {
         List<RequestSource> works = Stream.concat(
                         Stream.of(first), Stream.generate(others).limit(watchers))
                 .toList();
-        LoadStats stats = clients.run(works, 1, Load.UNTIL_EXHAUSTED);
-        if (stats.errorCount() > 0) {
-            throw new WorkloadFailure(name() + ": " + stats.errors());
-        }
+        clients.run(works, 1, Load.UNTIL_EXHAUSTED).requireNoErrors(name());
     }
 }

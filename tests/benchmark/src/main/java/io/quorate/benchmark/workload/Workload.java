@@ -1,8 +1,6 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
-import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -30,11 +28,12 @@ public interface Workload {
         return Integer.MAX_VALUE;
     }
 
-    /// Warms up the servers for about this long.
-    void warmUp(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
+    /// Warms up the servers for about this long. By default, measures once and discards the outcome.
+    default void warmUp(Deployment deployment, Duration duration) throws IOException {
+        measure(deployment, duration);
+    }
 
     /// @param duration the length of the measurement, unless the workload has its own
     Outcome measure(Deployment deployment, Duration duration)
-            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
+            throws IOException;
 }

@@ -2,6 +2,7 @@ package io.quorate.benchmark.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,9 +57,7 @@ final class ReplicatedLogTest {
                 assertThat(quick.text()).hasValue("onetwo");
                 assertThat(slow.text()).hasValue("");
                 slow.open().countDown();
-                while (!"onetwo".equals(slow.text().get())) {
-                    Thread.sleep(1);
-                }
+                Eventually.passes("the slow disk catches up", () -> assertThat(slow.text()).hasValue("onetwo"));
             }
             quickFollower.get();
             slowFollower.get();

@@ -35,21 +35,20 @@ final class LoadTest {
 
     @Test
     void everyRequestOfEveryConnectionIsAnsweredAndCounted() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 3)) {
             List<RequestSource> works =
                     Stream.generate(() -> times(1000, GET)).limit(3).toList();
             LoadStats stats = load.run(works, 20, Load.UNTIL_EXHAUSTED);
             assertThat(stats.operations()).isEqualTo(3000);
             assertThat(stats.errors()).isEmpty();
-            assertThat(stats.operations()).isEqualTo(3000);
         }
     }
 
     @Test
     void connectionsAreSpreadOverTheServersInTurn() throws Exception {
-        try (var one = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
-                var other = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var one = ScriptedServer.start(ScriptedServer.CORRECT);
+                var other = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load _ = Load.connect(List.of(one.address(), other.address()), 5)) {
             assertThat(one.connections()).isEqualTo(3);
             assertThat(other.connections()).isEqualTo(2);
@@ -58,7 +57,7 @@ final class LoadTest {
 
     @Test
     void aRunEndsOnTimeAndAwaitsAllReplies() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 1)) {
             List<RequestSource> endless = List.of(gets(0, 0, 0, 100, 0, 0));
             LoadStats stats = load.run(endless, 7, TimeUnit.MILLISECONDS.toNanos(100));
@@ -72,7 +71,7 @@ final class LoadTest {
 
     @Test
     void requestsInFlightStayWithinTheLimit() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 1)) {
             var asked = new int[1];
             RequestSource counting = new RequestSource() {
@@ -112,7 +111,7 @@ final class LoadTest {
 
     @Test
     void aReplyWithOtherDataIsAnError() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 1)) {
             LoadStats stats = load.run(List.of(gets(0, 0, 0, 100, 1)), 1, 1);
             assertThat(stats.operations()).isZero();
@@ -145,7 +144,7 @@ final class LoadTest {
     @Test
     void aServerMayCloseAnIdleConnection() throws Exception {
         // The server closes one connection after three replies, while the other continues.
-        try (var patient = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var patient = ScriptedServer.start(ScriptedServer.CORRECT);
                 var closing = ScriptedServer.hangingUpAfter(3);
                 Load load = Load.connect(List.of(patient.address(), closing.address()), 2)) {
             LoadStats stats = load.run(List.of(times(5000, GET), times(3, GET)), 1, Load.UNTIL_EXHAUSTED);
@@ -155,7 +154,7 @@ final class LoadTest {
 
     @Test
     void aFixedRateSendsExactlyTheDueRequests() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 4)) {
             List<RequestSource> works = Stream.generate(() -> (RequestSource) gets(0, 0, 0, 100))
                     .limit(4)
@@ -169,7 +168,7 @@ final class LoadTest {
 
     @Test
     void anUnfinishedSequenceIsCompleted() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 1)) {
             var get = new Repeated.Exchange(GET, new byte[0], 4 + 100 + 68);
             var pairs = new Repeated(List.of(get, get), 2);
@@ -179,7 +178,7 @@ final class LoadTest {
 
     @Test
     void sessionChurnOpensAndClosesSessions() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request))) {
+        try (var server = ScriptedServer.start(ScriptedServer.CORRECT)) {
             LoadStats stats = SessionChurn.run(server.address(), 3, TimeUnit.MILLISECONDS.toNanos(50));
             assertThat(stats.operations()).isGreaterThanOrEqualTo(3).isEqualTo(server.connections());
         }

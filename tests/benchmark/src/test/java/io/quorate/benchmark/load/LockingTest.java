@@ -4,21 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
-import io.quorate.model.Stat;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.protocol.client.ServerMessage;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Feeds replies to one client and checks its next request.
 final class LockingTest {
-    private static final Response EXISTS = new Response.StatOnly(new Stat(1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1));
+    private static final Response EXISTS = new Response.StatOnly(Znodes.STAT);
 
     private final Locking client = new Locking("/lock");
     private int asked;
@@ -33,10 +28,7 @@ final class LockingTest {
     }
 
     private boolean answer(Response body) {
-        var writer = new JuteWriter();
-        ClientCodec.writeMessage(new ServerMessage.Reply(1, new Zxid(1), ErrorCode.OK, body), writer);
-        byte[] message = writer.toByteArray();
-        ByteBuffer in = ByteBuffer.wrap(Arrays.copyOfRange(message, 16, message.length));
+        ByteBuffer in = ByteBuffer.wrap(Znodes.body(body));
         return client.accepts(asked, in, 0, in.capacity());
     }
 

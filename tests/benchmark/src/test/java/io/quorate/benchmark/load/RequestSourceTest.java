@@ -2,16 +2,11 @@ package io.quorate.benchmark.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.protocol.client.ServerMessage;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +84,7 @@ final class RequestSourceTest {
     @Test
     void creationsAcceptThePathTheyAskedForAndNoOther() {
         var creations = new Creations("/parent", new byte[1], 20);
-        ByteBuffer reply = reply(new Response.Path(creations.path(12)));
+        ByteBuffer reply = ByteBuffer.wrap(Znodes.body(new Response.Path(creations.path(12))));
         assertThat(creations.accepts(12, reply, 0, reply.capacity())).isTrue();
         assertThat(creations.accepts(11, reply, 0, reply.capacity())).isFalse();
         assertThat(creations.accepts(12, reply, 0, reply.capacity() - 1)).isFalse();
@@ -105,12 +100,5 @@ final class RequestSourceTest {
         assertThat(repeated.accepts(5, in, 1, 3)).isTrue();
         assertThat(repeated.accepts(4, in, 1, 3)).isFalse();
         assertThat(repeated.accepts(5, in, 1, 2)).isFalse();
-    }
-
-    private static ByteBuffer reply(Response body) {
-        var writer = new JuteWriter();
-        ClientCodec.writeMessage(new ServerMessage.Reply(1, new Zxid(1), ErrorCode.OK, body), writer);
-        byte[] message = writer.toByteArray();
-        return ByteBuffer.wrap(Arrays.copyOfRange(message, 16, message.length));
     }
 }

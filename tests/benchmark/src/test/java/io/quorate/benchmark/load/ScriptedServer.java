@@ -3,7 +3,6 @@ package io.quorate.benchmark.load;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
@@ -23,6 +22,7 @@ import java.net.Socket;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLServerSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -33,58 +33,49 @@ final class ScriptedServer implements AutoCloseable {
         ServerMessage.@Nullable Reply answer(int number, int xid, Request request);
     }
 
+    static final Answers CORRECT = (_, xid, request) -> correctReply(xid, request);
+
     private final ServerSocket listening;
     private final Answers answers;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile int most = Integer.MAX_VALUE;
+    private final int maxReplies;
     private final AtomicInteger connections = new AtomicInteger();
 
-    private ScriptedServer(ServerSocket listening, Answers answers) {
+    private ScriptedServer(ServerSocket listening, Answers answers, int maxReplies) {
         this.listening = listening;
         this.answers = answers;
+        this.maxReplies = maxReplies;
+        threads.execute(this::accept);
     }
 
     static ScriptedServer start(Answers answers) throws IOException {
-        return start(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), answers);
+        return new ScriptedServer(listen(ServerSocketFactory.getDefault()), answers, Integer.MAX_VALUE);
     }
 
-    /// Uses TLS and requires a client certificate.
-    static ScriptedServer start(TlsKeys keys, Answers answers) throws IOException {
-        ServerSocket listening =
-                keys.newContext().getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    /// Replies correctly, over TLS, and requires a client certificate.
+    static ScriptedServer start(TlsKeys keys) throws IOException {
+        ServerSocket listening = listen(keys.newContext().getServerSocketFactory());
         ((SSLServerSocket) listening).setNeedClientAuth(true);
-        return start(listening, answers);
-    }
-
-    private static ScriptedServer start(ServerSocket listening, Answers answers) {
-        var server = new ScriptedServer(listening, answers);
-        server.threads.execute(server::accept);
-        return server;
+        return new ScriptedServer(listening, CORRECT, Integer.MAX_VALUE);
     }
 
     /// Replies correctly to `count` requests of a connection, and then closes it.
     static ScriptedServer hangingUpAfter(int count) throws IOException {
-        var server = new ScriptedServer(
-                new ServerSocket(0, 50, InetAddress.getLoopbackAddress()),
-                (_, xid, request) -> correctReply(xid, request));
-        server.most = count;
-        server.threads.execute(server::accept);
-        return server;
+        return new ScriptedServer(listen(ServerSocketFactory.getDefault()), CORRECT, count);
     }
 
-    /// The correct reply.
+    private static ServerSocket listen(ServerSocketFactory sockets) throws IOException {
+        return sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    }
+
     static ServerMessage.Reply correctReply(int xid, Request request) {
         Response body = switch (request) {
             case Request.Create create -> new Response.Path(create.path());
-            case Request.SetData _ -> new Response.StatOnly(stat());
-            case Request.Watchable get when get.op() == OpCode.GET_DATA -> new Response.Data(new byte[100], stat());
+            case Request.SetData _ -> new Response.StatOnly(Znodes.STAT);
+            case Request.Watchable get when get.op() == OpCode.GET_DATA -> new Response.Data(new byte[100], Znodes.STAT);
             case Request _ -> new Response.Empty();
         };
         return new ServerMessage.Reply(xid, new Zxid(xid), ErrorCode.OK, body);
-    }
-
-    private static Stat stat() {
-        return new Stat(1, 1, 0, 0, 0, 0, 0, 0, 100, 0, 1);
     }
 
     Endpoint address() {
@@ -116,7 +107,7 @@ final class ScriptedServer implements AutoCloseable {
                     new ServerMessage.Handshake(
                             new ConnectResponse(30_000, new SessionId(1), new byte[16], true, false)),
                     out);
-            for (int number = 1; number <= most; number++) {
+            for (int number = 1; number <= maxReplies; number++) {
                 if (in.available() == 0) {
                     out.flush();
                 }

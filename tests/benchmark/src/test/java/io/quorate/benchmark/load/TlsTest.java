@@ -10,25 +10,22 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 final class TlsTest {
-    @TempDir
-    Path temporary = Path.of("");
+    @AutoClose
+    private final ScriptedServer server;
 
-    private TlsKeys keys;
+    private final Endpoint secure;
 
-    @BeforeEach
-    void makeKeys() throws IOException {
-        keys = TlsKeys.create(temporary);
-    }
-
-    private ScriptedServer server() throws IOException {
-        return ScriptedServer.start(keys, (_, xid, request) -> ScriptedServer.correctReply(xid, request));
+    TlsTest(@TempDir Path directory) throws IOException {
+        TlsKeys keys = TlsKeys.create(directory);
+        server = ScriptedServer.start(keys);
+        secure = new Endpoint(server.address().address(), keys);
     }
 
     private static List<RequestSource> each(int clients, int times, Request request) {
@@ -40,8 +37,7 @@ final class TlsTest {
 
     @Test
     void everyRequestIsAnsweredOverTls() throws Exception {
-        try (var server = server();
-                Load load = Load.connect(List.of(new Endpoint(server.address().address(), keys)), 3)) {
+        try (Load load = Load.connect(List.of(secure), 3)) {
             var get = new Request.Watchable(OpCode.GET_DATA, "/a", false);
             LoadStats stats = load.run(each(3, 1000, get), 20, Load.UNTIL_EXHAUSTED);
             assertThat(stats.operations()).isEqualTo(3000);
@@ -52,8 +48,7 @@ final class TlsTest {
     /// More bytes are in flight than the socket's buffer holds.
     @Test
     void bytesBeyondTheSocketBufferAreSentLater() throws Exception {
-        try (var server = server();
-                Load load = Load.connect(List.of(new Endpoint(server.address().address(), keys)), 1)) {
+        try (Load load = Load.connect(List.of(secure), 1)) {
             var set = new Request.SetData("/a", new byte[30_000], -1);
             assertThat(load.run(each(1, 1000, set), 1000, Load.UNTIL_EXHAUSTED).operations())
                     .isEqualTo(1000);
@@ -62,17 +57,13 @@ final class TlsTest {
 
     @Test
     void eachNewSessionDoesAHandshake() throws Exception {
-        try (var server = server()) {
-            LoadStats stats = SessionChurn.run(new Endpoint(server.address().address(), keys), 2, 1);
-            assertThat(stats.operations()).isEqualTo(2);
-            assertThat(server.connections()).isEqualTo(2);
-        }
+        LoadStats stats = SessionChurn.run(secure, 2, 1);
+assertThat(stats.operations()).isEqualTo(2);
+assertThat(server.connections()).isEqualTo(2);
     }
 
     @Test
     void aPlaintextClientIsRejected() throws Exception {
-        try (var server = server()) {
-            assertThatThrownBy(() -> Load.connect(List.of(server.address()), 1)).isInstanceOf(Exception.class);
-        }
+        assertThatThrownBy(() -> Load.connect(List.of(server.address()), 1)).isInstanceOf(Exception.class);
     }
 }

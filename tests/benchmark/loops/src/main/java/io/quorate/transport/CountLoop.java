@@ -1,5 +1,6 @@
 package io.quorate.transport;
 
+import io.quorate.loops.Microbenchmark;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
@@ -7,23 +8,9 @@ import io.quorate.protocol.client.Response;
 import io.quorate.transport.clients.statistics.LoopTraffic;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
-import org.openjdk.jmh.annotations.Scope;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /// Updates the metrics for one getData reply: by operation and latency, and by namespace, size and path.
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(1)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-public class CountLoop {
+public class CountLoop extends Microbenchmark {
     /// A power of two.
     private static final int PATHS = 1 << 10;
 

@@ -357,10 +357,10 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
 
     private static ByteBuffer frame(ServerMessage message) {
         JuteWriter jute = new JuteWriter();
-        jute.writeInt(0);
+        int begin = jute.beginBuffer();
         ClientCodec.writeMessage(message, jute);
-        ByteBuffer frame = ByteBuffer.wrap(jute.toByteArray());
-        return frame.putInt(0, frame.remaining() - Integer.BYTES);
+        jute.endBuffer(begin);
+        return ByteBuffer.wrap(jute.toByteArray());
     }
 
     /// Schedules one socket write for all messages of the current batch.

@@ -1,5 +1,6 @@
 package io.quorate.test.server;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -23,13 +24,9 @@ final class EnsembleThread {
         void onReady() throws IOException;
     }
 
-    interface Cleanup {
-        void run() throws IOException;
-    }
-
     private final Timeline timeline;
     private final Selector selector;
-    private final Cleanup cleanup;
+    private final Closeable cleanup;
     private final Thread thread = new Thread(this::runThread, "quorate-test-ensemble");
 
     /// Guarded by its own monitor. No task is added after the thread has ended.
@@ -40,7 +37,7 @@ final class EnsembleThread {
     private volatile @Nullable Throwable failure;
 
     /// @param cleanup closes every channel
-    EnsembleThread(Timeline timeline, Selector selector, Cleanup cleanup) {
+    EnsembleThread(Timeline timeline, Selector selector, Closeable cleanup) {
         this.timeline = timeline;
         this.selector = selector;
         this.cleanup = cleanup;
@@ -155,7 +152,7 @@ final class EnsembleThread {
                 timeline.advance(0);
             }
         } finally {
-            cleanup.run();
+            cleanup.close();
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -168,14 +169,10 @@ final class PeerNetwork {
         }
     }
 
-    private interface LinkFilter {
-        boolean isBroken(End local, End remote);
-    }
-
-    private void breakLinks(LinkFilter filter) {
+    private void breakLinks(BiPredicate<End, End> isBroken) {
         Map<End, End> all = new LinkedHashMap<>(links);
         all.forEach((local, remote) -> {
-            if (filter.isBroken(local, remote)) {
+            if (isBroken.test(local, remote)) {
                 links.remove(local);
                 local.server().post(new Event.LinkLost(local.link()));
             }

@@ -41,13 +41,9 @@ final class Timeline {
         return startMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - skippedNanos);
     }
 
-    void schedule(long nanos, Runnable task) {
-        scheduleAt(nowNanos + nanos, task);
-    }
-
     /// Schedules a task. Tasks with the same due time run in the order in which they were scheduled.
-    void scheduleAt(long nanos, Runnable task) {
-        queue.add(new ScheduledTask(Math.max(nanos, nowNanos), scheduled++, task));
+    void schedule(long nanos, Runnable task) {
+        queue.add(new ScheduledTask(Math.max(nowNanos + nanos, nowNanos), scheduled++, task));
     }
 
     /// Returns the real time until the next task is due, or `Long.MAX_VALUE` if no task becomes due by waiting.

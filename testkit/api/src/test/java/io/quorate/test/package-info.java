@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.test;
-
-import org.jspecify.annotations.NullMarked;

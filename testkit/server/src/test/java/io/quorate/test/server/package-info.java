@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.test.server;
-
-import org.jspecify.annotations.NullMarked;

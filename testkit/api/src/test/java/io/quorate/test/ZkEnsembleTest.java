@@ -36,21 +36,18 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void servesQuoratesOwnClient() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED)) {
-            ClientSettings settings = ClientSettings.of(ConnectString.parse(ensemble.connectString()));
-            try (Client client = Client.open(settings, event -> {})) {
-                Client.await(client.create("/a", null, Acl.OPEN, io.quorate.client.CreateMode.PERSISTENT, 0));
-                assertThat(Client.await(client.getAllChildren("/")).names()).containsExactly("a", "zookeeper");
-            }
+    @ZkTest(servers = 3, seed = SEED)
+    void servesQuoratesOwnClient(Zk ensemble) throws Exception {
+        ClientSettings settings = ClientSettings.of(ConnectString.parse(ensemble.connectString()));
+        try (Client client = Client.open(settings, event -> {})) {
+            Client.await(client.create("/a", null, Acl.OPEN, io.quorate.client.CreateMode.PERSISTENT, 0));
+            assertThat(Client.await(client.getAllChildren("/")).names()).containsExactly("a", "zookeeper");
         }
     }
 
-    @Test
-    void answersFourLetterWords() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient client = new StockClient(ensemble.connectString(1))) {
+    @ZkTest(servers = 3, seed = SEED)
+    void answersFourLetterWords(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString(1))) {
             assertThat(fourLetterWord(ensemble, "ruok")).isEqualTo("imok");
             assertThat(fourLetterWord(ensemble, "srvr"))
                     .startsWith("Zookeeper version: 3.")
@@ -80,10 +77,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void anExpiredSessionEndsWithItsEphemeralZnodes() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient owner = new StockClient(ensemble.connectString());
+    @ZkTest(servers = 3, seed = SEED)
+    void anExpiredSessionEndsWithItsEphemeralZnodes(Zk ensemble) throws Exception {
+        try (StockClient owner = new StockClient(ensemble.connectString());
                 StockClient other = new StockClient(ensemble.connectString())) {
             owner.create("/lock", CreateMode.EPHEMERAL);
             assertThat(other.zooKeeper.exists("/lock", true)).isNotNull();
@@ -93,10 +89,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void aDisconnectedSessionCanBeExpired() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(servers = 3, seed = SEED)
+    void aDisconnectedSessionCanBeExpired(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/lock", CreateMode.EPHEMERAL);
             long session = client.session();
             ensemble.cut();
@@ -107,10 +102,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void aDroppedClientResumesItsSession() throws Exception {
-        try (Zk ensemble = Zk.start(1, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(seed = SEED)
+    void aDroppedClientResumesItsSession(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/lock", CreateMode.EPHEMERAL);
             long session = client.session();
             ensemble.drop(session);
@@ -121,10 +115,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void anotherServerLeadsWhenTheLeaderIsKilled() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(servers = 3, seed = SEED)
+    void anotherServerLeadsWhenTheLeaderIsKilled(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
             int leader = ensemble.leader();
             ensemble.kill(leader);
@@ -136,37 +129,32 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void aLeaderWithoutAQuorumLosesItsClients() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED)) {
-            int leader = ensemble.leader();
-            try (StockClient client = new StockClient(ensemble.connectString(leader))) {
-                ensemble.partition(leader);
-                client.awaitState(KeeperState.Disconnected);
-                ensemble.heal();
-                client.awaitState(KeeperState.SyncConnected);
-                client.create("/a", CreateMode.PERSISTENT);
-            }
-            assertThat(ensemble.leader()).isNotIn(0, leader);
+    @ZkTest(servers = 3, seed = SEED)
+    void aLeaderWithoutAQuorumLosesItsClients(Zk ensemble) throws Exception {
+        int leader = ensemble.leader();
+        try (StockClient client = new StockClient(ensemble.connectString(leader))) {
+            ensemble.partition(leader);
+            client.awaitState(KeeperState.Disconnected);
+            ensemble.heal();
+            client.awaitState(KeeperState.SyncConnected);
+            client.create("/a", CreateMode.PERSISTENT);
+        }
+        assertThat(ensemble.leader()).isNotIn(0, leader);
+    }
+
+    @ZkTest(servers = 7, seed = SEED)
+    void anEnsembleOfSevenServesWithFour(Zk ensemble) throws Exception {
+        for (int server : List.of(1, 2, 3)) {
+            ensemble.kill(server);
+        }
+        try (StockClient client = new StockClient(ensemble.connectString(4))) {
+            client.create("/a", CreateMode.PERSISTENT);
         }
     }
 
-    @Test
-    void anEnsembleOfSevenServesWithFour() throws Exception {
-        try (Zk ensemble = Zk.start(7, SEED)) {
-            for (int server : List.of(1, 2, 3)) {
-                ensemble.kill(server);
-            }
-            try (StockClient client = new StockClient(ensemble.connectString(4))) {
-                client.create("/a", CreateMode.PERSISTENT);
-            }
-        }
-    }
-
-    @Test
-    void znodesSurviveARestartAtTheSamePorts() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(servers = 3, seed = SEED)
+    void znodesSurviveARestartAtTheSamePorts(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             String address = ensemble.connectString();
             client.create("/a", CreateMode.PERSISTENT);
             ensemble.restart();
@@ -177,10 +165,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void resetRemovesSessionsAndZnodes() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(servers = 3, seed = SEED)
+    void resetRemovesSessionsAndZnodes(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
             ensemble.kill(1);
             ensemble.reset();
@@ -192,10 +179,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void advanceRemovesTtlAndContainerZnodesButKeepsConnectedSessions() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(servers = 3, seed = SEED)
+    void advanceRemovesTtlAndContainerZnodesButKeepsConnectedSessions(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/mine", CreateMode.EPHEMERAL);
             client.zooKeeper.create(
                     "/ttl", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, null, 30_000);
@@ -211,10 +197,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void advanceExpiresTheSessionOfAnUnreachableClient() throws Exception {
-        try (Zk ensemble = Zk.start(1, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(seed = SEED)
+    void advanceExpiresTheSessionOfAnUnreachableClient(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.cut();
             ensemble.advance(Duration.ofSeconds(30));
             ensemble.heal();
@@ -222,21 +207,18 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void serversElectAndServeWithAFrozenClock() throws Exception {
-        try (Zk ensemble = Zk.start(3, SEED)) {
-            ensemble.freeze();
-            ensemble.kill(ensemble.leader());
-            try (StockClient client = new StockClient(ensemble.connectString(ensemble.leader()))) {
-                client.create("/a", CreateMode.PERSISTENT);
-            }
+    @ZkTest(servers = 3, seed = SEED)
+    void serversElectAndServeWithAFrozenClock(Zk ensemble) throws Exception {
+        ensemble.freeze();
+        ensemble.kill(ensemble.leader());
+        try (StockClient client = new StockClient(ensemble.connectString(ensemble.leader()))) {
+            client.create("/a", CreateMode.PERSISTENT);
         }
     }
 
-    @Test
-    void aWriteWithALostReplyTakesEffect() throws Exception {
-        try (Zk ensemble = Zk.start(1, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(seed = SEED)
+    void aWriteWithALostReplyTakesEffect(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.lose(1);
             assertThatThrownBy(() -> client.create("/a", CreateMode.PERSISTENT))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
@@ -246,10 +228,9 @@ final class ZkEnsembleTest {
         }
     }
 
-    @Test
-    void repliesAreDelayedByTheServersClock() throws Exception {
-        try (Zk ensemble = Zk.start(1, SEED);
-                StockClient client = new StockClient(ensemble.connectString())) {
+    @ZkTest(seed = SEED)
+    void repliesAreDelayedByTheServersClock(Zk ensemble) throws Exception {
+        try (StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.delay(Duration.ofHours(1));
             var reply = new CompletableFuture<Integer>();
             client.zooKeeper.exists("/", false, (code, path, context, stat) -> reply.complete(code), null);

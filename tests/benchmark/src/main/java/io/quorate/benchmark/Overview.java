@@ -127,8 +127,9 @@ final class Overview {
         String other = candidates.getLast();
         List<String> ratios = SMALL_VALUES.stream()
                 .limit(2)
-                .flatMap(line -> find(line, Quantity.OPERATIONS).map(row -> row.cells().get(other)).stream())
-.map(cell -> Summary.number(cell.ratio().median()))
+                .flatMap(line ->
+                        find(line, Quantity.OPERATIONS).map(row -> row.cells().get(other)).stream())
+                .map(cell -> Summary.number(cell.ratio().median()))
                 .toList();
         return ratios.size() < 2
                 ? ""
@@ -210,9 +211,7 @@ final class Overview {
             for (int i = 0; i < units.size(); i++) {
                 Optional<Summary.Row> found = find(line, line.quantities().get(i));
                 for (String candidate : candidates) {
-                    cell(
-                            table,
-                            found.map(row -> row.medianText(candidate)).orElse(""));
+                    cell(table, found.map(row -> row.medianText(candidate)).orElse(""));
                 }
                 for (String other : compared(quantities.get(i))) {
                     cell(table, found.map(row -> row.ratioText(other)).orElse(""));

@@ -153,9 +153,7 @@ final class Page {
         for (Summary.Row row : rows) {
             table.append("| ").append(row.workload().description()).append(" |");
             for (String candidate : summary.candidates()) {
-                cell(
-                        table,
-                        row.medianText(candidate));
+                cell(table, row.medianText(candidate));
             }
             for (String other : compared) {
                 cell(table, row.ratioText(other));

@@ -69,8 +69,7 @@ final class Run {
         }
     }
 
-    private void runRound(Deployment deployment, Workload workload, int round)
-            throws IOException {
+    private void runRound(Deployment deployment, Workload workload, int round) throws IOException {
         try {
             if (round == 0) {
                 workload.warmUp(deployment, timing.warmUp());
@@ -81,7 +80,7 @@ final class Run {
             }
             deployment.awaitIdle();
         } catch (IOException e) {
-            // The message of an ensemble's failure already has the log lines that matter.
+            // If servers do not serve, the ensemble puts their logs into its own message.
             if (!(e instanceof EnsembleFailure)) {
                 progress.println(deployment.logs());
             }

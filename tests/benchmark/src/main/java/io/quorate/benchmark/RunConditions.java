@@ -84,7 +84,7 @@ record RunConditions(
         return text.toString();
     }
 
-    /// Reads this record from a result file. Older files lack some fields.
+    /// Reads this record from a result file. A missing field is read as empty or zero.
     static RunConditions of(JsonNode json) {
         var options = new ArrayList<String>();
         json.path("jvmOptions").forEach(option -> options.add(option.asText()));

@@ -32,6 +32,8 @@ record RunResult(String started, RunConditions conditions, Summary summary) {
         Optional<Summary.Row> own = summary.rows().stream()
                 .filter(one -> one.sharesWorkloadWith(row) && one.quantity() == row.quantity())
                 .findFirst();
-        return row.cells().containsKey(candidate) ? own.map(one -> one.ratioText(candidate)).orElse("") : "";
+        return row.cells().containsKey(candidate)
+                ? own.map(one -> one.ratioText(candidate)).orElse("")
+                : "";
     }
 }

@@ -140,8 +140,7 @@ record Summary(List<String> candidates, List<Row> rows) {
     private String line(Row row) {
         var line = new StringBuilder(String.format("  %-16s", row.quantity()));
         for (String candidate : candidates) {
-            line.append(String.format(
-                    "%11s", row.medianText(candidate)));
+            line.append(String.format("%11s", row.medianText(candidate)));
         }
         for (String candidate : candidates.subList(1, candidates.size())) {
             line.append(String.format("%26s", row.ratioText(candidate)));

@@ -52,8 +52,7 @@ public final class Generator implements AutoCloseable {
     }
 
     /// Like {@link Load#run}, with one work per client, in the order of connection. Blocks.
-    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos)
-            throws IOException {
+    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos) throws IOException {
         return run(works, inFlight, 0, sendNanos);
     }
 

@@ -120,8 +120,7 @@ public final class Load implements AutoCloseable {
     /// works are exhausted. Then waits for the remaining replies, which count too.
     ///
     /// @throws LoadFailure if the servers time out, close a connection, or reply out of order
-    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos)
-            throws IOException {
+    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos) throws IOException {
         return run(works, inFlight, 0, sendNanos);
     }
 

@@ -74,14 +74,16 @@ public final class Deployment {
     /// Creates a {@link LargeTree}.
     static void fill(Endpoint leader, int znodes) throws IOException {
         try (Generator first = Generator.connect(List.of(leader), 1, 1)) {
-            first.run(List.of(LargeTree.parents(znodes)), FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED).requireNoErrors("errors while filling the tree");
+            first.run(List.of(LargeTree.parents(znodes)), FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED)
+                    .requireNoErrors("errors while filling the tree");
             first.closeSessions();
         }
         try (Generator clients = Generator.connect(List.of(leader), FILLING_CLIENTS, 1)) {
             List<RequestSource> works = IntStream.range(0, FILLING_CLIENTS)
                     .mapToObj(client -> LargeTree.fill(firstZnodeOf(client, znodes), firstZnodeOf(client + 1, znodes)))
                     .toList();
-            clients.run(works, FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED).requireNoErrors("errors while filling the tree");
+            clients.run(works, FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED)
+                    .requireNoErrors("errors while filling the tree");
             clients.closeSessions();
         }
     }

@@ -39,15 +39,13 @@ final class FixedRateLoad implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration)
-            throws IOException {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         steady.warmUp(deployment, duration);
         slowest = Math.min(slowest, steady.measure(deployment, duration).figure(Quantity.OPERATIONS));
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         ClientLayout layout = steady.layout();
         var unlimited = new ClientLayout(layout.spec(), layout.clients(), MAX_IN_FLIGHT, layout.placement());
         return new SteadyLoad(steady.traffic(), unlimited, Map.of()).measure(deployment, duration, slowest / 2);

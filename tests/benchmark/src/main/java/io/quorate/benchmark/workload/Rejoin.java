@@ -38,8 +38,7 @@ record Rejoin(EnsembleSpec spec) implements Workload {
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble ensemble = deployment.servers(spec);
         Endpoint leader = ensemble.leader();
         Endpoint follower = ensemble.first(Mode.FOLLOWER);

@@ -85,8 +85,7 @@ record ResidentMemory(State state, EnsembleSpec spec) implements Workload {
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         deployment.discard();
         Ensemble ensemble = deployment.servers(spec);
         return switch (state) {

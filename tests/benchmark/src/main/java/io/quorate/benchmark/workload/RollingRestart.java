@@ -57,8 +57,7 @@ record RollingRestart(int znodes) implements Workload {
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble ensemble = deployment.servers(spec());
         double returning = 0;
         double missed = 0;
@@ -90,8 +89,7 @@ record RollingRestart(int znodes) implements Workload {
     }
 
     /// Writes until all servers are serving again.
-    private void write(Ensemble ensemble, List<Endpoint> servers, Map<String, Long> errors)
-            throws IOException {
+    private void write(Ensemble ensemble, List<Endpoint> servers, Map<String, Long> errors) throws IOException {
         try (var threads = Executors.newSingleThreadExecutor();
                 Generator clients = Generator.connect(servers, CLIENTS, 1)) {
             Future<Endpoint> allServing = threads.submit(ensemble::leader);

@@ -53,8 +53,7 @@ final class Snapshots implements Workload {
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration)
-            throws IOException {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         SteadyLoad undisturbed = sets(WITH.withoutSnapshots());
         undisturbed.warmUp(deployment, duration.dividedBy(2));
         var outcomes = new ArrayList<Outcome>();
@@ -67,8 +66,7 @@ final class Snapshots implements Workload {
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Outcome with = sets(WITH).measure(deployment, LONG_ENOUGH, PER_SECOND);
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
         for (Quantity quantity : new Quantity[] {Quantity.P50, Quantity.P999, Quantity.MAX}) {

@@ -57,8 +57,7 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
     }
 
     @Override
-    public void warmUp(Deployment deployment, Duration duration)
-            throws IOException {
+    public void warmUp(Deployment deployment, Duration duration) throws IOException {
         int clients = Math.max(layout.clients(), WARM_UP_CLIENTS);
         int inFlight = Math.max(layout.inFlight(), WARM_UP_IN_FLIGHT / clients);
         var warmUpLayout =
@@ -74,14 +73,12 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         return measure(deployment, duration, 0);
     }
 
     /// @param perSecond as for {@link Load#run}
-    Outcome measure(Deployment deployment, Duration duration, double perSecond)
-            throws IOException {
+    Outcome measure(Deployment deployment, Duration duration, double perSecond) throws IOException {
         Ensemble ensemble = deployment.servers(layout.spec());
         String prefix = "/benchmark-" + deployment.newNumber() + "-";
         prepare(ensemble, "setting up", client -> setUp(prefix + client));
@@ -105,8 +102,7 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
     }
 
     /// A few clients at the leader do the set-up and clean-up for all: thousands would slow each other down.
-    private void prepare(Ensemble ensemble, String what, IntFunction<Stream<Request>> ofClient)
-            throws IOException {
+    private void prepare(Ensemble ensemble, String what, IntFunction<Stream<Request>> ofClient) throws IOException {
         int setupClients = Math.min(layout.clients(), SETUP_CLIENTS);
         try (Generator few = Generator.connect(List.of(ensemble.leader()), setupClients, 1)) {
             List<Script> scripts = IntStream.range(0, setupClients)

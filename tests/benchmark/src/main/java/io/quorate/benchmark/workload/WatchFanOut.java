@@ -47,8 +47,7 @@ record WatchFanOut(int watchers) implements Workload {
     }
 
     @Override
-    public Outcome measure(Deployment deployment, Duration duration)
-            throws IOException {
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         List<Endpoint> address = List.of(server.leader());
         String znode = "/event-" + deployment.newNumber();
@@ -87,8 +86,7 @@ record WatchFanOut(int watchers) implements Workload {
         return waiting.stream().mapToLong(Watching::firedAt).max().orElseThrow() - sentAt[0];
     }
 
-    private void run(Generator clients, RequestSource first, Supplier<RequestSource> others)
-            throws IOException {
+    private void run(Generator clients, RequestSource first, Supplier<RequestSource> others) throws IOException {
         List<RequestSource> works = Stream.concat(
                         Stream.of(first), Stream.generate(others).limit(watchers))
                 .toList();

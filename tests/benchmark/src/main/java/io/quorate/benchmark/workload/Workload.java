@@ -34,6 +34,5 @@ public interface Workload {
     }
 
     /// @param duration the length of the measurement, unless the workload has its own
-    Outcome measure(Deployment deployment, Duration duration)
-            throws IOException;
+    Outcome measure(Deployment deployment, Duration duration) throws IOException;
 }

@@ -57,7 +57,9 @@ final class ReplicatedLogTest {
                 assertThat(quick.text()).hasValue("onetwo");
                 assertThat(slow.text()).hasValue("");
                 slow.open().countDown();
-                Eventually.passes("the slow disk catches up", () -> assertThat(slow.text()).hasValue("onetwo"));
+                Eventually.passes(
+                        "the slow disk catches up",
+                        () -> assertThat(slow.text()).hasValue("onetwo"));
             }
             quickFollower.get();
             slowFollower.get();

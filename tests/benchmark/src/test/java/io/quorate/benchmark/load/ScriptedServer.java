@@ -72,7 +72,8 @@ final class ScriptedServer implements AutoCloseable {
         Response body = switch (request) {
             case Request.Create create -> new Response.Path(create.path());
             case Request.SetData _ -> new Response.StatOnly(Znodes.STAT);
-            case Request.Watchable get when get.op() == OpCode.GET_DATA -> new Response.Data(new byte[100], Znodes.STAT);
+            case Request.Watchable get
+            when get.op() == OpCode.GET_DATA -> new Response.Data(new byte[100], Znodes.STAT);
             case Request _ -> new Response.Empty();
         };
         return new ServerMessage.Reply(xid, new Zxid(xid), ErrorCode.OK, body);

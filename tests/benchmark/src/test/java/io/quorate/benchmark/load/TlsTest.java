@@ -58,8 +58,8 @@ final class TlsTest {
     @Test
     void eachNewSessionDoesAHandshake() throws Exception {
         LoadStats stats = SessionChurn.run(secure, 2, 1);
-assertThat(stats.operations()).isEqualTo(2);
-assertThat(server.connections()).isEqualTo(2);
+        assertThat(stats.operations()).isEqualTo(2);
+        assertThat(server.connections()).isEqualTo(2);
     }
 
     @Test

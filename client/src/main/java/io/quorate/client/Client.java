@@ -340,7 +340,7 @@ public final class Client implements AutoCloseable {
         return call.thenAccept(ignored -> {});
     }
 
-    private static Throwable cause(Throwable failure) {
+    static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

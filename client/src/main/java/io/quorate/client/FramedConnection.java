@@ -66,14 +66,10 @@ final class FramedConnection implements AutoCloseable {
                 return over(socket, server, share, settings);
             } catch (IOException e) {
                 socket.close();
-                refusal = worse(refusal, e);
+                refusal = refusal == null ? e : refusal;
             }
         }
         throw refusal == null ? new IOException("no address for " + server.host()) : refusal;
-    }
-
-    private static IOException worse(@Nullable IOException earlier, IOException later) {
-        return earlier == null ? later : earlier;
     }
 
     /// The timeout of {@link #receive}.

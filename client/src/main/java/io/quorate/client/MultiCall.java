@@ -34,15 +34,7 @@ record MultiCall(Chroot chroot, List<Request> operations) {
     }
 
     private @Nullable String path(int index) {
-        return index >= operations.size()
-                ? null
-                : switch (operations.get(index)) {
-                    case Request.Create create -> create.path();
-                    case Request.Delete delete -> delete.path();
-                    case Request.SetData set -> set.path();
-                    case Request.Check check -> check.path();
-                    default -> null;
-                };
+        return index < operations.size() ? operations.get(index).path() : null;
     }
 
     private Request outward(Request operation) {

@@ -4,7 +4,6 @@ import io.quorate.protocol.client.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /// Lists children that may not fit into one reply. Quorate's servers return them in pages, each starting after
@@ -42,9 +41,7 @@ final class PagedChildren {
     }
 
     private CompletableFuture<Response.NamesAndStat> instead(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                ? wrapped.getCause()
-                : failure;
+        Throwable cause = Client.cause(failure);
         return cause instanceof RequestException e && e.is(Failure.NO_NODE)
                 ? client.getChildren(path, false)
                 : CompletableFuture.failedFuture(cause);

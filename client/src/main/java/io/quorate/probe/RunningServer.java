@@ -238,6 +238,10 @@ public record RunningServer(
         return ServerEntry.in(lines);
     }
 
+    public long voters() {
+        return members().stream().filter(member -> !member.observer()).count();
+    }
+
     /// Digests of its tree, by zxid.
     public Map<String, String> digests() {
         Map<String, String> digests = new TreeMap<>();
@@ -250,7 +254,7 @@ public record RunningServer(
         return digests;
     }
 
-    private Optional<String> line(String word, String beginning) {
+    public Optional<String> line(String word, String beginning) {
         return answers.getOrDefault(word, "")
                 .lines()
                 .filter(line -> line.startsWith(beginning))

@@ -18,6 +18,11 @@ public final class TerminalWriter extends Writer {
         return Boolean.getBoolean("quorate.terminal") ? new PrintWriter(new TerminalWriter(out), true) : out;
     }
 
+    /// See no-color.org.
+    public static boolean wantsColours() {
+        return System.getenv().getOrDefault("NO_COLOR", "").isEmpty();
+    }
+
     @Override
     public void write(char[] text, int offset, int length) throws IOException {
         int begin = offset;

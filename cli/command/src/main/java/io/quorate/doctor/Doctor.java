@@ -1,6 +1,7 @@
 package io.quorate.doctor;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.Sentences;
 import io.quorate.doctor.checks.ByteSize;
 import io.quorate.doctor.checks.ClockCheck;
 import io.quorate.doctor.checks.ConfigurationCheck;
@@ -144,16 +145,11 @@ final class Doctor {
     }
 
     private static String contents(DataFiles folder) {
-        long snapshots = folder.snapshots().size();
-        long logs = folder.logs().size();
         long bytes = folder.snapshots().stream()
                         .mapToLong(SnapshotSummary::sizeBytes)
                         .sum()
                 + folder.logs().stream().mapToLong(LogSummary::validBytes).sum();
-        return snapshots
-                + (snapshots == 1 ? " snapshot, " : " snapshots, ")
-                + logs
-                + (logs == 1 ? " log file, " : " log files, ")
-                + ByteSize.text(bytes);
+        return Sentences.count(folder.snapshots().size(), "snapshot") + ", "
+                + Sentences.count(folder.logs().size(), "log file") + ", " + ByteSize.text(bytes);
     }
 }

@@ -128,7 +128,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private Doctor doctor(List<ServerAddress> addresses) throws CommandException, InterruptedException {
+    private List<ConfiguredServer> configurations() throws CommandException {
         Path data = directories.data();
         Path log = directories.log();
         List<ConfiguredServer> configurations = new ArrayList<>();
@@ -142,6 +142,11 @@ public final class DoctorCommand implements Callable<Integer> {
         if (files.isEmpty() && data != null) {
             configurations.add(ConfiguredServer.of(data, log));
         }
+        return configurations;
+    }
+
+    private Doctor doctor(List<ServerAddress> addresses) throws CommandException, InterruptedException {
+        List<ConfiguredServer> configurations = configurations();
         Probe probe = addresses.isEmpty() ? Probe.PLAIN : client.read().probe();
         return new Doctor(configurations, addresses, myId == null ? OptionalLong.empty() : OptionalLong.of(myId))
                 .run(probe);
@@ -158,7 +163,7 @@ public final class DoctorCommand implements Callable<Integer> {
             say("There is nothing that --repair can safely do.");
             return before;
         }
-        Optional<String> runningServer = runningServer();
+        Optional<String> runningServer = ServerProcessFinder.of(configurations().getFirst());
         if (runningServer.isPresent()) {
             say("Nothing is repaired: " + runningServer.get() + " is at work in the directory. Stop it first.");
             return before;
@@ -175,19 +180,6 @@ public final class DoctorCommand implements Callable<Integer> {
         Doctor after = doctor(addresses);
         FindingsReport.lines(after.findings()).forEach(this::say);
         return after;
-    }
-
-    private Optional<String> runningServer() throws CommandException {
-        Path data = directories.data();
-        Path log = directories.log();
-        try {
-            ConfiguredServer configured = files.isEmpty()
-                    ? ConfiguredServer.of(Objects.requireNonNull(data), log)
-                    : ConfiguredServer.read(files.getFirst(), data, log);
-            return ServerProcessFinder.of(configured);
-        } catch (IOException failure) {
-            throw new CommandException("The configuration cannot be read: " + failure + ".");
-        }
     }
 
     private void apply(List<Repair> repairs) throws CommandException {

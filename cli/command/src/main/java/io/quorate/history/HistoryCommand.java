@@ -1,19 +1,19 @@
 package io.quorate.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.command.DataDirectoryOptions;
 import io.quorate.command.PrintableText;
 import io.quorate.model.Zxid;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.storage.inspection.ZnodeChange;
 import io.quorate.storage.inspection.ZnodeChangeReader;
 import io.quorate.storage.log.LogTail;
+import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -60,9 +60,10 @@ public final class HistoryCommand implements Callable<Integer> {
         DataFileReader reader = new DataFileReader(new RealDisk());
         PrintWriter out = spec.commandLine().getOut();
         int[] count = new int[1];
-        ZnodeChangeReader changes = new ZnodeChangeReader(concerns(wanted), change -> {
+        Predicate<String> concerns = below ? other -> ZnodePaths.isWithin(other, wanted) : wanted::equals;
+        ZnodeChangeReader changes = new ZnodeChangeReader(concerns, change -> {
             count[0]++;
-            out.println(PrintableText.of(json ? json(change) : ZnodeChangeText.line(change)));
+            out.println(json ? json(change) : PrintableText.of(ZnodeChangeText.line(change)));
         });
         List<Path> logs = reader.logs(place.logs(spec.commandLine()));
         begin(reader, logs, changes);
@@ -79,11 +80,6 @@ public final class HistoryCommand implements Callable<Integer> {
         return count[0] == 0 ? 1 : 0;
     }
 
-    private Predicate<String> concerns(String wanted) {
-        String inside = wanted.equals("/") ? "/" : wanted + "/";
-        return other -> other.equals(wanted) || (below && other.startsWith(inside));
-    }
-
     /// Reads what existed before the log begins from a snapshot, if one is old enough.
     private void begin(DataFileReader reader, List<Path> logs, ZnodeChangeReader changes) throws IOException {
         if (logs.isEmpty()) {
@@ -95,34 +91,27 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     private static String json(ZnodeChange change) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator generator = new JsonFactory().createGenerator(text)) {
-            generator.writeStartObject();
-            generator.writeStringField(
-                    "time", ZnodeChangeText.time(change.header().timeMillis()));
-            generator.writeStringField("zxid", change.header().zxid().toString());
-            generator.writeStringField("session", change.header().session().toString());
-            generator.writeStringField("path", change.path());
-            generator.writeStringField("what", change.what());
-            data(generator, "before", change.before());
-            data(generator, "after", change.after());
-            generator.writeStringField("detail", change.detail());
-            generator.writeEndObject();
-        } catch (IOException e) {
-            throw new IllegalStateException("a text in memory cannot be written", e);
-        }
-        return text.toString();
+        return JsonLine.line(line -> {
+            line.text("time", ZnodeChangeText.time(change.header().timeMillis()));
+            line.text("zxid", change.header().zxid().toString());
+            line.text("session", change.header().session().toString());
+            line.text("path", change.path());
+            line.text("what", change.what());
+            data(line, "before", change.before());
+            data(line, "after", change.after());
+            line.text("detail", change.detail());
+        });
     }
 
     /// As text if possible, else in Base64 under a name that says so. Text with tabs or line ends is in both forms:
     /// programs for 0.1.0 expect Base64, those for 0.2.0 text.
-    private static void data(JsonGenerator generator, String name, byte @Nullable [] data) throws IOException {
+    private static void data(JsonLine line, String name, byte @Nullable [] data) throws IOException {
         String text = data == null ? null : ZnodeChangeText.text(data);
         if (data == null || text != null) {
-            generator.writeStringField(name, text);
+            line.text(name, text);
         }
         if (data != null && (text == null || text.chars().anyMatch(Character::isISOControl))) {
-            generator.writeBinaryField(name + "_base64", data);
+            line.text(name + "_base64", Base64.getEncoder().encodeToString(data));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.installation;
 
 import java.lang.module.ModuleDescriptor.Version;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,14 +24,9 @@ public final class ServerRelease {
     }
 
     /// Whether this is an older ZooKeeper release; false if the version is unknown.
-    public static boolean isApacheBefore(String version, int... release) {
-        Matcher matcher = NUMBERS.matcher(version);
-        if (isQuorate(version) || !matcher.lookingAt()) {
-            return false;
-        }
-        int[] numbers = {
-            Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)), Integer.parseInt(matcher.group(3))
-        };
-        return Arrays.compare(numbers, release) < 0;
+    public static boolean isApacheBefore(String version, String release) {
+        return ofApache(version)
+                .filter(own -> own.compareTo(Version.parse(release)) < 0)
+                .isPresent();
     }
 }

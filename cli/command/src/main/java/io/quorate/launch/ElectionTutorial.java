@@ -1,8 +1,8 @@
 package io.quorate.launch;
 
+import io.quorate.command.Sentences;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Explains an election while servers are started one by one: of five, 1 and 2 find no majority, 3 leads, 4 and 5
@@ -70,10 +70,11 @@ final class ElectionTutorial {
         if (started == 1) {
             return List.of("Server 1 votes for itself and nobody answers. " + enough + ", so it stays LOOKING.");
         }
+        List<Integer> ids = IntStream.rangeClosed(1, started).boxed().toList();
         String choice = fresh
                 ? "Nobody has any history, so the larger id decides, and all vote for server " + started + ". "
                 : "The larger history decides, then the larger id, and all agree on one of them. ";
-        return List.of("Servers " + ids(1, started) + " have exchanged votes. " + choice + capital(enough)
+        return List.of("Servers " + Sentences.enumerate(ids) + " have exchanged votes. " + choice + enough
                 + ", so they stay LOOKING.");
     }
 
@@ -91,15 +92,5 @@ final class ElectionTutorial {
                     + ", but a majority has already chosen: it hears who leads, and follows.");
         }
         return List.of("Server " + started + " hears that server " + leader + " leads, and follows.");
-    }
-
-    private static String ids(int from, int to) {
-        String all = IntStream.rangeClosed(from, to).mapToObj(String::valueOf).collect(Collectors.joining(", "));
-        int comma = all.lastIndexOf(", ");
-        return comma < 0 ? all : all.substring(0, comma) + " and " + all.substring(comma + 2);
-    }
-
-    private static String capital(String sentence) {
-        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 }

@@ -56,10 +56,6 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
         return on(directory, servers.size(), port);
     }
 
-    int majority() {
-        return servers.size() / 2 + 1;
-    }
-
     /// Lists all servers for a client.
     String connectString() {
         return servers.stream().map(LocalServer::address).collect(Collectors.joining(","));

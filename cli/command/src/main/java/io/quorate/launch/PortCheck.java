@@ -2,6 +2,7 @@ package io.quorate.launch;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.command.Sentences;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class PortCheck {
                     + ", so nothing was started: choose ports from 1024 on with --port.");
         }
         String who = client && answersSrvr(first) ? " by a server that answers as ZooKeeper does" : "";
-        String ports = taken.size() == 1 ? "Port " + first + " is" : "Ports " + enumerate(taken) + " are";
+        String ports = taken.size() == 1 ? "Port " + first + " is" : "Ports " + Sentences.enumerate(taken) + " are";
         OptionalInt free = propose(ensemble);
         throw new CommandException(ports + " in use on " + LocalServer.HOST + who
                 + ", so nothing was started: stop what listens there, or choose other ports with --port"
@@ -81,12 +82,6 @@ final class PortCheck {
                                 .findFirst()
                                 .orElse(server.adminPort())))
                         .toList());
-    }
-
-    private static String enumerate(List<Integer> ports) {
-        String all = String.join(", ", ports.stream().map(String::valueOf).toList());
-        int comma = all.lastIndexOf(", ");
-        return all.substring(0, comma) + " and " + all.substring(comma + 2);
     }
 
     private static boolean isFree(int port) {

@@ -1,6 +1,7 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.TerminalWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -163,7 +164,7 @@ public final class UpCommand implements Callable<Integer> {
 
     private static Screen screen() {
         var out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
-        boolean colours = System.getenv().getOrDefault("NO_COLOR", "").isEmpty();
+        boolean colours = TerminalWriter.wantsColours();
         boolean dumb = "dumb".equals(System.getenv("TERM"));
         return Boolean.getBoolean("quorate.terminal") && !dumb ? new LiveScreen(out, colours) : new PlainScreen(out);
     }

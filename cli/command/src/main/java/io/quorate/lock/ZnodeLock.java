@@ -8,6 +8,7 @@ import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
+import io.quorate.subtree.Parents;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -177,13 +178,7 @@ final class ZnodeLock implements AutoCloseable {
         if (Client.await(client.exists(ancestor, false)).isPresent()) {
             return;
         }
-        try {
-            Client.await(client.create(ancestor, new byte[0], Acl.OPEN, CreateMode.PERSISTENT, 0));
-        } catch (RequestException e) {
-            if (!e.is(Failure.NODE_EXISTS)) {
-                throw e;
-            }
-        }
+        Parents.createIfAbsent(client, ancestor, new byte[0], Acl.OPEN);
     }
 
     private void enqueue() throws InterruptedException {

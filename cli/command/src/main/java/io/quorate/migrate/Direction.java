@@ -5,18 +5,16 @@ import io.quorate.probe.RunningServer;
 
 /// Whether Apache's servers are replaced by Quorate's, or Quorate's by Apache's.
 enum Direction {
-    TO_QUORATE("apache", "quorate", "Apache ZooKeeper", "Quorate"),
-    BACK("quorate", "apache", "Quorate", "Apache ZooKeeper");
+    TO_QUORATE("apache", "quorate", "Quorate"),
+    BACK("quorate", "apache", "Apache ZooKeeper");
 
     private final String fromWord;
     private final String toWord;
-    private final String fromName;
     private final String toName;
 
-    Direction(String fromWord, String toWord, String fromName, String toName) {
+    Direction(String fromWord, String toWord, String toName) {
         this.fromWord = fromWord;
         this.toWord = toWord;
-        this.fromName = fromName;
         this.toName = toName;
     }
 
@@ -40,10 +38,6 @@ enum Direction {
     /// The Java that the new servers need.
     String java() {
         return this == TO_QUORATE ? "Java 21 or newer" : "its Java";
-    }
-
-    String fromName() {
-        return fromName;
     }
 
     String toName() {

@@ -34,13 +34,15 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     }
 
     Optional<RunningServer> leader() {
-        return servers.stream()
-                .filter(server -> server.is("leader") || server.is("standalone"))
-                .findFirst();
+        return servers.stream().filter(EnsembleStatus::leads).findFirst();
     }
 
     boolean isLeader(Planned server) {
-        return of(server).is("leader") || of(server).is("standalone");
+        return leads(of(server));
+    }
+
+    private static boolean leads(RunningServer server) {
+        return server.is("leader") || server.is("standalone");
     }
 
     /// Why the ensemble is not healthy, apart from `away`; empty if all servers serve, one leads, and all its
@@ -54,9 +56,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
                                 : " does not answer (" + of(server).silence() + ")"));
             }
         }
-        long leaders = servers.stream()
-                .filter(server -> server.is("leader") || server.is("standalone"))
-                .count();
+        long leaders = servers.stream().filter(EnsembleStatus::leads).count();
         if (leaders != 1) {
             return Optional.of(leaders == 0 ? "nobody leads" : leaders + " servers say that they lead");
         }
@@ -65,8 +65,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
 
     private Optional<String> laggingFollowers(RunningServer leader, Optional<Planned> away) {
         OptionalDouble synced = leader.metric("synced_followers");
-        long voters =
-                leader.members().stream().filter(member -> !member.observer()).count();
+        long voters = leader.voters();
         long expected = voters - 1 - (away.isPresent() ? 1 : 0);
         if (synced.isPresent() && voters > 0 && synced.getAsDouble() < expected) {
             return Optional.of("the leader " + leader.name() + " has " + (long) synced.getAsDouble() + " of " + expected

@@ -197,12 +197,12 @@ final class PreflightCheck {
     private void versions() {
         for (RunningServer server : ensemble.servers()) {
             String version = server.version().orElse("");
-            if (ServerRelease.isApacheBefore(version, 3, 5, 0)) {
+            if (ServerRelease.isApacheBefore(version, "3.5.0")) {
                 findings.error(
                         server.name(),
                         "It is Apache ZooKeeper " + version + ", which is not supported in one ensemble with Quorate.",
                         "Upgrade all servers to the newest 3.9 first.");
-            } else if (ServerRelease.isApacheBefore(version, 3, 9, 4)) {
+            } else if (ServerRelease.isApacheBefore(version, "3.9.4")) {
                 findings.warning(
                         server.name(),
                         "It is Apache ZooKeeper " + version
@@ -237,9 +237,7 @@ final class PreflightCheck {
             }
         }
         long voters = ensemble.servers().stream()
-                .mapToLong(server -> server.members().stream()
-                        .filter(member -> !member.observer())
-                        .count())
+                .mapToLong(RunningServer::voters)
                 .max()
                 .orElse(0);
         if (plan.servers().size() < 3 || voters == 2) {

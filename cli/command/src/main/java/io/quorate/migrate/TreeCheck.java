@@ -19,6 +19,7 @@ import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Credentials;
+import io.quorate.subtree.ZnodePaths;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -159,7 +160,7 @@ final class TreeCheck {
             for (int i = 0; i < some.size() && found < MAX_FINDINGS; i++) {
                 String path = some.get(i);
                 Integer count = counts.get(i);
-                int depth = depthOf(path);
+                int depth = ZnodePaths.depth(path);
                 if (depth > levels) {
                     warn(
                             shown(path) + " is more than " + levels + " levels deep. Apache's servers"
@@ -204,13 +205,6 @@ final class TreeCheck {
             }
         }
         return answers;
-    }
-
-    /// 0 for the root.
-    private static int depthOf(String path) {
-        return path.equals(ZnodePath.ROOT)
-                ? 0
-                : (int) path.chars().filter(c -> c == '/').count();
     }
 
     private void warn(String what, String remedy) {

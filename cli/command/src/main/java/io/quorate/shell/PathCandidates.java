@@ -4,6 +4,7 @@ import io.quorate.client.Client;
 import io.quorate.client.RequestException;
 import io.quorate.command.PrintableText;
 import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.RelativePath;
 import io.quorate.shell.session.ShellSession;
@@ -81,7 +82,7 @@ final class PathCandidates {
         }
         Map<String, CompletableFuture<Optional<Stat>>> stats = new LinkedHashMap<>();
         for (String name : names.subList(0, Math.min(names.size(), MAX_SHOWN))) {
-            stats.put(name, client.exists(child(parent, name), false));
+            stats.put(name, client.exists(ZnodePath.child(parent, name), false));
         }
         for (Map.Entry<String, CompletableFuture<Optional<Stat>>> entry : stats.entrySet()) {
             boolean hasChildren = entry.getValue()
@@ -118,7 +119,7 @@ final class PathCandidates {
         List<String> names = new ArrayList<>(get(client.getChildrenBehind(parent, begin.isEmpty() ? null : begin))
                 .names());
         boolean isName = !begin.isEmpty()
-                && get(client.exists(child(parent, begin), false)).isPresent();
+                && get(client.exists(ZnodePath.child(parent, begin), false)).isPresent();
         boolean goesOn = !names.isEmpty()
                 && names.getLast().startsWith(begin)
                 && !get(client.getChildrenBehind(parent, names.getLast()))
@@ -128,10 +129,6 @@ final class PathCandidates {
             names.addFirst(begin);
         }
         return names;
-    }
-
-    private static String child(String parent, String name) {
-        return parent.equals("/") ? "/" + name : parent + "/" + name;
     }
 
     private static <T> T get(CompletableFuture<T> call)

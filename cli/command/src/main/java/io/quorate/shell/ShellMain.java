@@ -6,6 +6,7 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.ConnectionState;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
+import io.quorate.command.TerminalWriter;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.commands.Commands;
@@ -141,7 +142,7 @@ public final class ShellMain {
         shell.out().println("Quorate " + SessionCommands.ownVersion() + ". `help` lists the commands, Ctrl-D leaves.");
         shell.begin();
         explainRefusals(shell, secured);
-        boolean colours = wantsColours();
+        boolean colours = TerminalWriter.wantsColours();
         try (LineSource lines = new EditedLines(shell, new OwnPrompt(shell, colours)::text)) {
             shell.useTerminal(lines::answer);
             return new PromptLoop(shell, lines, colours).run();
@@ -179,11 +180,6 @@ public final class ShellMain {
         return false;
     }
 
-    private static boolean wantsColours() {
-        String none = System.getenv("NO_COLOR");
-        return none == null || none.isEmpty();
-    }
-
     private static int interact(ShellSession shell, UnaryOperator<ClientSettings> secured)
             throws IOException, InterruptedException {
         boolean terminal = TerminalOutput.console() != null;
@@ -195,7 +191,7 @@ public final class ShellMain {
             }
             greet(shell);
             explainRefusals(shell, secured);
-            return new PromptLoop(shell, lines, terminal && wantsColours()).run();
+            return new PromptLoop(shell, lines, terminal && TerminalWriter.wantsColours()).run();
         }
     }
 

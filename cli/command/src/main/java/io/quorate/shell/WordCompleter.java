@@ -10,14 +10,13 @@ import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
-import org.jspecify.annotations.Nullable;
 
 /// Completes names of commands, their flags, and paths of znodes.
 record WordCompleter(ShellSession shell) implements Completer {
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         String word = line.word().substring(0, line.wordCursor());
-        Command command = command(line.words().getFirst());
+        Command command = Commands.find(line.words().getFirst(), shell.style());
         if (line.wordIndex() == 0 || (command != null && command.name().equals("help"))) {
             for (Command each : Commands.all(shell.style())) {
                 candidates.add(candidate(each.name(), each.meaning()));
@@ -32,15 +31,6 @@ record WordCompleter(ShellSession shell) implements Completer {
                         && isPath(command, line.words().subList(1, line.wordIndex())))) {
             candidates.addAll(new PathCandidates(shell).of(word));
         }
-    }
-
-    private @Nullable Command command(String name) {
-        for (Command command : Commands.all(shell.style())) {
-            if (command.name().equals(name)) {
-                return command;
-            }
-        }
-        return null;
     }
 
     private static Candidate candidate(String name, String meaning) {

@@ -2,24 +2,20 @@ package io.quorate.toolkit;
 
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
+import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.DigestAt;
+import io.quorate.shell.format.TimeText;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.io.PrintWriter;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot as text, with the output of Apache's tool, but with children sorted by name.
 final class SnapshotText {
     private static final String RULE = "----";
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
     private final PrintWriter out;
     private final boolean withData;
@@ -58,9 +54,9 @@ final class SnapshotText {
         out.println(RULE);
         out.println(path);
         number("cZxid", stat.czxid());
-        out.println("  ctime = " + time(stat.ctime()));
+        out.println("  ctime = " + TimeText.asDate(stat.ctime()));
         number("mZxid", stat.mzxid());
-        out.println("  mtime = " + time(stat.mtime()));
+        out.println("  mtime = " + TimeText.asDate(stat.mtime()));
         number("pZxid", stat.pzxid());
         out.println("  cversion = " + stat.cversion());
         out.println("  dataVersion = " + stat.version());
@@ -74,20 +70,12 @@ final class SnapshotText {
         }
         long last = Math.max(stat.mzxid(), stat.pzxid());
         for (Znode child : znode.childZnodes()) {
-            last = Math.max(last, print(below(path, child), child));
+            last = Math.max(last, print(ZnodePath.child(path, child.nameString()), child));
         }
         return last;
     }
 
-    private static String time(long millis) {
-        return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
-    }
-
     private void number(String name, long value) {
         out.println("  %s = %#016x".formatted(name, value));
-    }
-
-    static String below(String path, Znode child) {
-        return (path.equals("/") ? "" : path) + "/" + child.nameString();
     }
 }

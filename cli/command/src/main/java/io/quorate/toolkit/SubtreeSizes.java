@@ -1,6 +1,7 @@
 package io.quorate.toolkit;
 
 import io.quorate.model.Invariant;
+import io.quorate.model.ZnodePath;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.io.PrintWriter;
@@ -21,7 +22,7 @@ record SubtreeSizes(String path, long znodes, long bytes, List<SubtreeSizes> chi
         long bytes = znode.dataLength();
         List<SubtreeSizes> children = new ArrayList<>(znode.childCount());
         for (Znode child : znode.childZnodes()) {
-            SubtreeSizes sizes = of(SnapshotText.below(path, child), child);
+            SubtreeSizes sizes = of(ZnodePath.child(path, child.nameString()), child);
             znodes += 1 + sizes.znodes;
             bytes += sizes.bytes;
             children.add(sizes);

@@ -1,5 +1,6 @@
 package io.quorate.toolkit;
 
+import io.quorate.subtree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,7 @@ record ZnodeLevels(List<List<SubtreeSizes>> all) {
 
     /// The children of a znode; nothing if it is not there.
     List<SubtreeSizes> below(String path) {
-        return at(depthOf(path)).stream()
+        return at(ZnodePaths.depth(path)).stream()
                 .filter(znode -> znode.path().equals(path))
                 .flatMap(znode -> znode.children().stream())
                 .sorted(BY_PATH)
@@ -36,11 +37,8 @@ record ZnodeLevels(List<List<SubtreeSizes>> all) {
     }
 
     boolean has(String path) {
-        return at(depthOf(path)).stream().anyMatch(znode -> znode.path().equals(path));
-    }
-
-    private static int depthOf(String path) {
-        return path.equals("/") ? 0 : (int) path.chars().filter(c -> c == '/').count();
+        return at(ZnodePaths.depth(path)).stream()
+                .anyMatch(znode -> znode.path().equals(path));
     }
 
     /// The number of znodes and bytes, with the output of Apache's tool.

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param from null if there is none, or if the counters have begun at 0 since then
 record Activity(@Nullable Reading from, Reading to) {
+    /// `srvr` has this counter too, for servers that do not allow `mntr`.
     private static final String RECEIVED = "Received: ";
 
     Activity {
@@ -27,7 +28,7 @@ record Activity(@Nullable Reading from, Reading to) {
     }
 
     OptionalDouble requestsPerSecond() {
-        OptionalDouble more = more(Activity::received);
+        OptionalDouble more = more(server -> Replies.either(server, "packets_received", RECEIVED));
         return from == null || more.isEmpty() || to.nanos() <= from.nanos()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(more.getAsDouble() * TimeUnit.SECONDS.toNanos(1) / (to.nanos() - from.nanos()));
@@ -40,12 +41,6 @@ record Activity(@Nullable Reading from, Reading to) {
         return count.orElse(0) <= 0 || sum.isEmpty()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(sum.getAsDouble() / count.getAsDouble());
-    }
-
-    /// `srvr` has this counter too, for servers that do not allow `mntr`.
-    private static OptionalDouble received(RunningServer server) {
-        OptionalDouble metric = server.metric("packets_received");
-        return metric.isPresent() ? metric : Replies.number(server, "srvr", RECEIVED);
     }
 
     /// Empty if the counter was reset.

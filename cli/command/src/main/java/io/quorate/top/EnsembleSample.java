@@ -4,8 +4,6 @@ import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /// The replies of all servers of an ensemble at one time.
@@ -61,18 +59,14 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
                 server.mode().orElse(UNKNOWN),
                 "0x" + Long.toHexString(zxid),
                 new Zxid(zxid).epoch() == new Zxid(highest).epoch() ? Long.toString(highest - zxid) : "an epoch",
-                text(activity.requestsPerSecond(), "%,.0f"),
-                text(activity.mean("readlatency"), "%.2f"),
-                text(activity.mean("updatelatency"), "%.2f"),
-                text(server.metric("outstanding_requests"), "%,.0f"),
-                text(server.metric("num_alive_connections"), "%,.0f"),
-                text(server.metric("global_sessions"), "%,.0f"),
-                text(server.metric("znode_count"), "%,.0f"),
-                text(server.metric("watch_count"), "%,.0f"));
-    }
-
-    private static String text(OptionalDouble number, String format) {
-        return number.isPresent() ? String.format(Locale.ROOT, format, number.getAsDouble()) : UNKNOWN;
+                Cell.count(activity.requestsPerSecond()).text(),
+                Cell.of(activity.mean("readlatency"), "%.2f").text(),
+                Cell.of(activity.mean("updatelatency"), "%.2f").text(),
+                Cell.count(server.metric("outstanding_requests")).text(),
+                Cell.count(server.metric("num_alive_connections")).text(),
+                Cell.count(server.metric("global_sessions")).text(),
+                Cell.count(server.metric("znode_count")).text(),
+                Cell.count(server.metric("watch_count")).text());
     }
 
     private static String line(List<String> row, List<List<String>> all) {

@@ -1,6 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.TerminalWriter;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
@@ -39,18 +40,13 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
         ensemble = new Ensemble(addresses);
     }
 
-    /// Whether colours are wanted, see no-color.org.
-    static boolean wantsColours() {
-        String refusal = System.getenv("NO_COLOR");
-        return refusal == null || refusal.isEmpty();
-    }
-
     /// Blocks until the user quits.
     ///
     /// @throws IOException if there is no terminal that can be drawn on
     void run() throws IOException, InterruptedException {
         try (FullScreen terminal = new FullScreen(this)) {
-            TopScreen screen = new TopScreen(ensemble, delaySeconds, wantsColours(), terminal.canShow('↓'));
+            TopScreen screen =
+                    new TopScreen(ensemble, delaySeconds, TerminalWriter.wantsColours(), terminal.canShow('↓'));
             try (ServerPoll poll = new ServerPoll(addresses, probe, screen.plan(), this)) {
                 while (!ended && !screen.hasEnded()) {
                     ensemble.observe(System.nanoTime(), now());

@@ -175,7 +175,7 @@ final class ObservedServer {
     }
 
     long zxid() {
-        return last == null ? 0 : last.server().zxid().orElse(Zxid.ZERO).value();
+        return last == null ? 0 : zxidOf(last);
     }
 
     /// Whether it still has not applied what the other server had applied one reading before. Differences within one

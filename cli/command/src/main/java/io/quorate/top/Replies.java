@@ -7,17 +7,6 @@ import java.util.OptionalDouble;
 final class Replies {
     private Replies() {}
 
-    /// The number after `beginning` at the start of a line.
-    static OptionalDouble number(RunningServer server, String word, String beginning) {
-        return server.answers()
-                .getOrDefault(word, "")
-                .lines()
-                .filter(line -> line.startsWith(beginning))
-                .map(line -> number(line.substring(beginning.length())))
-                .findFirst()
-                .orElse(OptionalDouble.empty());
-    }
-
     static OptionalDouble number(String text) {
         try {
             return OptionalDouble.of(Double.parseDouble(text.strip()));
@@ -29,6 +18,6 @@ final class Replies {
     /// The metric, or else the number in `srvr`.
     static OptionalDouble either(RunningServer server, String metric, String beginning) {
         OptionalDouble value = server.metric(metric);
-        return value.isPresent() ? value : number(server, "srvr", beginning);
+        return value.isPresent() ? value : number(server.line("srvr", beginning).orElse(""));
     }
 }

@@ -4,6 +4,7 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import io.quorate.model.Zxid;
 import io.quorate.tree.Tree;
 import java.nio.file.Files;
@@ -215,7 +216,7 @@ final class RandomHistoryTest {
     private void checkMoment(State state, List<Window> listed) {
         checkTime(state.millis() + random.nextInt(-1, 2), listed);
         Path target = directory.resolve("restored" + restores++);
-        Tool restore = Tool.restore(archive(), "--at", state.zxid(), "--to", target);
+        CommandRun restore = Tool.restore(archive(), "--at", state.zxid(), "--to", target);
         // Only the inside of a span counts: several txns may have the time at which it begins or ends.
         if (restore.exitCode() == 0
                 || listed.stream().anyMatch(span -> span.has(state.millis() - 1) && span.has(state.millis() + 1))) {
@@ -228,7 +229,7 @@ final class RandomHistoryTest {
 
     private void checkTime(long millis, List<Window> listed) {
         Path target = directory.resolve("restored" + restores++);
-        Tool restore = Tool.restore(archive(), "--at", Instant.ofEpochMilli(millis), "--to", target);
+        CommandRun restore = Tool.restore(archive(), "--at", Instant.ofEpochMilli(millis), "--to", target);
         if (listed.stream().anyMatch(span -> span.has(millis))
                 || millis > listed.getLast().untilMillis()) {
             String _ = restore.succeeded();

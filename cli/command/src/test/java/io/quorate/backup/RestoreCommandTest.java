@@ -2,6 +2,7 @@ package io.quorate.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -77,7 +78,7 @@ final class RestoreCommandTest {
         return chapter;
     }
 
-    private Tool restore(Object moment) {
+    private CommandRun restore(Object moment) {
         Object at = moment instanceof Integer seconds ? Instant.ofEpochSecond(seconds) : moment;
         return Tool.restore(archive(), "--at", at, "--to", directory.resolve("restored" + restores++));
     }
@@ -92,7 +93,7 @@ final class RestoreCommandTest {
         assertThat(restore(27).succeeded()).contains("as of 0x100000002");
         assertThat(restore(35).succeeded()).contains("Restored the state of 1970-01-01T00:00:30Z, zxid 0x100000003.");
         assertThat(restore("end").succeeded()).contains("as of 0x100000007");
-        Tool later = restore(99);
+        CommandRun later = restore(99);
         assertThat(later.succeeded()).contains("as of 0x100000007");
         assertThat(later.err()).contains("The backup ends at 1970-01-01T00:01:15Z");
         for (Object moment : List.of(60, "0x100000006")) {
@@ -123,7 +124,7 @@ final class RestoreCommandTest {
         for (Object moment : List.of(45, 70, "end")) {
             assertThat(restore(moment).refused()).contains("digest", "to 1970-01-01T00:00:40Z (0x100000004).");
         }
-        Tool verify = Tool.backup("verify", archive());
+        CommandRun verify = Tool.backup("verify", archive());
         assertThat(verify.refused()).contains("after the txn 0x100000005");
         assertThat(verify.out()).contains("to 1970-01-01T00:00:40Z (0x100000004)");
     }
@@ -181,7 +182,7 @@ final class RestoreCommandTest {
         Files.move(one.resolve("version-2"), one.resolve("version-2.old"));
         assertThat(Tool.restore(archive(), "--to", one, "--myid", 7).refused()).contains("has the myid 4, not 7");
         assertThat(Tool.restore(archive(), "--to", one, "--epoch", 1).refused()).contains("expected more than 1");
-        Tool again = Tool.restore(archive(), "--to", one);
+        CommandRun again = Tool.restore(archive(), "--to", one);
         assertThat(again.succeeded()).contains("begins at epoch 1000.");
         assertThat(again.err()).contains("restore all servers again with --epoch 2000");
     }

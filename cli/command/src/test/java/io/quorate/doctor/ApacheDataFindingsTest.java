@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.DataTree;
@@ -54,8 +55,12 @@ final class ApacheDataFindingsTest {
     }
 
     private void txns(int epoch, int from, int to) throws IOException {
+        logFile(epoch, IntStream.rangeClosed(from, to));
+    }
+
+    private void logFile(int epoch, IntStream counters) throws IOException {
         try (Opened log = open()) {
-            for (int counter = from; counter <= to; counter++) {
+            for (int counter : counters.toArray()) {
                 long zxid = ((long) epoch << 32) | counter;
                 var header = new TxnHeader(1, counter, zxid, 1_700_000_000_000L, ZooDefs.OpCode.create);
                 var create = new CreateTxn("/t" + zxid, new byte[40], Ids.OPEN_ACL_UNSAFE, false, -1);
@@ -106,15 +111,7 @@ final class ApacheDataFindingsTest {
     @Test
     void aHoleInsideOneFileIsAnError() throws Exception {
         snapshot();
-        try (Opened log = open()) {
-            for (int counter : new int[] {1, 2, 4, 5}) {
-                long zxid = (1L << 32) | counter;
-                var header = new TxnHeader(1, counter, zxid, 1_700_000_000_000L, ZooDefs.OpCode.create);
-                var create = new CreateTxn("/t" + zxid, new byte[40], Ids.OPEN_ACL_UNSAFE, false, -1);
-                log.files.append(new Request(1, counter, ZooDefs.OpCode.create, header, create, zxid));
-            }
-            log.files.commit();
-        }
+        logFile(1, IntStream.of(1, 2, 4, 5));
         epochs(1);
         assertThat(found())
                 .anySatisfy(line -> assertThat(line)
@@ -165,10 +162,9 @@ final class ApacheDataFindingsTest {
         snapshot();
         txns(1, 1, 5);
         Path first = files().resolve("log.100000001");
-        long end = Files.readAllBytes(first).length;
         try (RandomAccessFile file = new RandomAccessFile(first.toFile(), "rw")) {
-            int used = (int) end;
             byte[] bytes = Files.readAllBytes(first);
+            int used = bytes.length;
             while (bytes[used - 1] == 0) {
                 used--;
             }

@@ -85,8 +85,7 @@ final class DataFindingsTest {
     void damageThatASnapshotCoversIsOnlyAWarning() throws Exception {
         server.txns(1, 1, 5).txns(1, 6, 10).snapshot().txns(1, 11, 12).txns(1, 13, 14);
         server.damage("log.100000001", 100);
-        found().hasSize(1)
-                .first()
+        found().singleElement()
                 .asString()
                 .startsWith("WARNING log.100000001: It is damaged: ")
                 .endsWith("The snapshot at 0x10000000a is newer, so a start does not need it.");
@@ -96,8 +95,7 @@ final class DataFindingsTest {
     void aTornTailNeedsNoHelp() throws Exception {
         server.txns(1, 1, 5);
         server.cut("log.100000001", Files.size(server.file("log.100000001")) - 7);
-        found().hasSize(1)
-                .first()
+        found().singleElement()
                 .asString()
                 .startsWith("note log.100000001: It was being written when the server stopped; what follows byte ");
     }
@@ -185,8 +183,7 @@ final class DataFindingsTest {
     void aDamagedSnapshotIsLeftWhereItIsIfOnlyTheLogCanProveThatItIsNotNeeded() throws Exception {
         server.txns(1, 1, 5).snapshot();
         server.damage("snapshot.100000005", 60);
-        found().hasSize(1)
-                .first()
+        found().singleElement()
                 .asString()
                 .startsWith("WARNING snapshot.100000005: It is damaged: ")
                 .contains("A start goes back to the snapshot at 0x0");
@@ -204,8 +201,7 @@ final class DataFindingsTest {
             Path _ = Files.copy(other.file(name), server.file(name));
         }
         server.epochs("2", "2");
-        found().hasSize(1)
-                .first()
+        found().singleElement()
                 .asString()
                 .startsWith("WARNING log.100000001: The log in it ends at 0x100000007 and does not lead to the snapshot"
                         + " at 0x200000003, which came from a leader");

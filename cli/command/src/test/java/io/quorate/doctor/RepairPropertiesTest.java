@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,12 +121,10 @@ final class RepairPropertiesTest {
     }
 
     private static boolean isKept(ServerFiles server, Map.Entry<String, byte[]> file) throws IOException {
-        try (Stream<Path> places =
-                Stream.of(server.file(file.getKey()), server.file("doctor-now").resolve(file.getKey()))) {
-            for (Path place : places.filter(Files::exists).toList()) {
-                if (Arrays.equals(Files.readAllBytes(place), file.getValue())) {
-                    return true;
-                }
+        for (Path place :
+                List.of(server.file(file.getKey()), server.file("doctor-now").resolve(file.getKey()))) {
+            if (Files.exists(place) && Arrays.equals(Files.readAllBytes(place), file.getValue())) {
+                return true;
             }
         }
         return false;

@@ -3,6 +3,7 @@ package io.quorate.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -14,15 +15,12 @@ import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /// A server has worked in the directory and has ended; somebody wants to know what it did.
 final class HistoryCommandTest {
@@ -31,8 +29,6 @@ final class HistoryCommandTest {
     @TempDir
     Path data;
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
     private long counter;
 
     @BeforeEach
@@ -65,16 +61,15 @@ final class HistoryCommandTest {
         return new Txn.Create(OpCode.CREATE, path, text.getBytes(UTF_8), Acl.OPEN, ephemeral, 1, 0);
     }
 
-    private int run(Object command, String... arguments) {
-        return new CommandLine(command)
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(arguments);
+    private CommandRun history(String... arguments) {
+        return CommandRun.of(
+                new HistoryCommand(),
+                Stream.concat(Stream.of(arguments), Stream.of("--data", data)).toArray());
     }
 
     /// The lines without the times, which depend on where the reader lives.
-    private List<String> count() {
-        return out.toString()
+    private static List<String> withoutTimes(CommandRun run) {
+        return run.succeeded()
                 .lines()
                 .map(line -> line.substring(line.indexOf("zxid")))
                 .toList();
@@ -82,8 +77,9 @@ final class HistoryCommandTest {
 
     @Test
     void itSaysWhoDidWhatAndWhatWasThereBefore() {
-        assertThat(run(new HistoryCommand(), "/a", "--data", data.toString())).isZero();
-        assertThat(count())
+        CommandRun run = history("/a");
+
+        assertThat(withoutTimes(run))
                 .containsExactly(
                         "zxid 0x100000002  session 0xada  /a created: \"one\"",
                         "zxid 0x100000003  session 0xada  /a changed: 0x0102 (2 bytes), before \"one\" (version 1)",
@@ -91,14 +87,12 @@ final class HistoryCommandTest {
                         "zxid 0x100000006  session 0xada  /a got another ACL: \"three\", before \"three\" ("
                                 + Acl.READ_ONLY + ")",
                         "zxid 0x100000008  session 0xada  /a deleted: it was \"three\"");
-        assertThat(err.toString()).isEmpty();
+        assertThat(run.err()).isEmpty();
     }
 
     @Test
     void withAllThatIsBelow() {
-        assertThat(run(new HistoryCommand(), "/a/", "--below", "--data", data.toString()))
-                .isZero();
-        assertThat(count())
+        assertThat(withoutTimes(history("/a/", "--below")))
                 .contains(
                         "zxid 0x100000004  session 0xada  /a/lock created: \"\" (ephemeral)",
                         "zxid 0x100000007  session 0xada  /a/lock deleted: it was \"\" (its session ended)")
@@ -115,9 +109,12 @@ final class HistoryCommandTest {
 
     @Test
     void programsReadJson() {
-        assertThat(run(new HistoryCommand(), "/a", "--json", "--data", data.toString()))
-                .isZero();
-        assertThat(out.toString().lines().skip(1).findFirst().orElseThrow())
+        assertThat(history("/a", "--json")
+                        .succeeded()
+                        .lines()
+                        .skip(1)
+                        .findFirst()
+                        .orElseThrow())
                 .contains("\"zxid\":\"0x100000003\"", "\"before\":\"one\"", "\"after_base64\":\"AQI=\"");
     }
 
@@ -133,32 +130,27 @@ final class HistoryCommandTest {
     @Test
     void textOfSeveralLinesIsInJsonAsTextAndInBase64() {
         log(create("/lines", "a\nb", false));
-        assertThat(run(new HistoryCommand(), "/lines", "--json", "--data", data.toString()))
-                .isZero();
-        assertThat(out.toString()).contains("\"after\":\"a\\nb\"", "\"after_base64\":\"YQpi\"");
+        assertThat(history("/lines", "--json").succeeded())
+                .contains("\"after\":\"a\\nb\"", "\"after_base64\":\"YQpi\"");
     }
 
     @Test
     void aPathCannotReverseTheLine() {
         log(create("/a\u202eb", "\u202e", false));
-        for (String form : List.of("--below", "--json")) {
-            assertThat(run(new HistoryCommand(), "/a\u202eb", form, "--data", data.toString()))
-                    .isZero();
-        }
-        assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains("/a\\u202eb"));
-        assertThat(out.toString()).doesNotContain("\u202e");
+        String out = history("/a\u202eb", "--below").succeeded()
+                + history("/a\u202eb", "--json").succeeded();
+        assertThat(out.lines()).hasSize(2).allMatch(line -> line.contains("/a\\u202eb"));
+        assertThat(out).doesNotContain("\u202e");
     }
 
     @Test
     void whatTheLogDoesNotTellIsSaid() {
-        assertThat(run(new HistoryCommand(), "/b", "--data", data.toString())).isEqualTo(1);
-        assertThat(err.toString()).isEqualToIgnoringNewLines("The log that is left does not tell of /b.");
+        assertThat(history("/b").refused()).isEqualToIgnoringNewLines("The log that is left does not tell of /b.");
     }
 
     @Test
     void whoDoesNotSayWhoseFilesIsAsked() {
-        assertThat(run(new HistoryCommand(), "/a")).isEqualTo(2);
-        assertThat(err.toString()).startsWith("Whose files?");
-        assertThat(run(new HistoryCommand(), "a", "--data", data.toString())).isEqualTo(2);
+        assertThat(CommandRun.of(new HistoryCommand(), "/a").failed(2)).startsWith("Whose files?");
+        assertThat(history("a").exitCode()).isEqualTo(2);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
+import io.quorate.command.CommandRun;
 import io.quorate.runtime.QuorateMain;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
-import picocli.CommandLine;
 
 /// The tests that wait for a session timeout run side by side, each with a server of its own.
 final class LockedCommandTest {
@@ -258,13 +258,9 @@ final class LockedCommandTest {
         }
     }
 
-    private String refused(String... words) {
-        StringWriter said = new StringWriter();
-        int exitCode = new CommandLine(new LockCommand())
-                .setErr(new PrintWriter(said, true))
-                .execute(words);
-        assertThat(exitCode).isEqualTo(LockCommand.INVALID);
-        return said.toString().lines().findFirst().orElse("");
+    private static String refused(Object... words) {
+        String err = CommandRun.of(new LockCommand(), words).failed(LockCommand.INVALID);
+        return err.lines().findFirst().orElse("");
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +32,7 @@ final class FileCommandsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private ApacheServer server;
 
     @BeforeEach
@@ -41,11 +42,6 @@ final class FileCommandsTest {
         run("create", "/app/text", "one\ntwo", "world:anyone:rwa");
         run("create", "-s", "/app/job-", "first");
         run("delete", "/app/job-0000000001");
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        server.close();
     }
 
     private Outcome run(String... words) throws Exception {

@@ -3,11 +3,9 @@ package io.quorate.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.apache.ApacheServer;
-import io.quorate.shell.session.ShellStyle;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Command lines of ZooKeeper and of Quorate 0.1.0 in `quorate shell`, at Apache's server.
 @Timeout(60)
 final class OlderFormsTest {
+    @AutoClose
     private static ApacheServer server;
 
     @BeforeAll
@@ -23,15 +22,8 @@ final class OlderFormsTest {
         server = new ApacheServer(directory);
     }
 
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
     private static Outcome run(String line) throws Exception {
-        List<String> all = new ArrayList<>(List.of("--server", server.address()));
-        all.addAll(List.of(line.split(" ", -1)));
-        return Outcome.of(ShellStyle.QUORATE, all.toArray(new String[0]));
+        return Outcome.ofQuorate(server.address(), line.split(" ", -1));
     }
 
     private static Outcome succeeded(String line) throws Exception {

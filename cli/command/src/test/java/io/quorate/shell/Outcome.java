@@ -1,12 +1,17 @@
 package io.quorate.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What one run of a shell left behind.
 record Outcome(String out, String err, int exitCode) {
@@ -16,14 +21,35 @@ record Outcome(String out, String err, int exitCode) {
     }
 
     static Outcome of(ShellStyle style, String... arguments) throws IOException, InterruptedException {
+        return capture((out, err) -> ShellMain.run(arguments, style, out, err));
+    }
+
+    /// Runs `quorate shell` with this server.
+    static Outcome ofQuorate(String server, String... words) throws IOException, InterruptedException {
+        return of(
+                ShellStyle.QUORATE,
+                Stream.concat(Stream.of("--server", server), Stream.of(words)).toArray(String[]::new));
+    }
+
+    /// Pipes lines into the prompt of a session.
+    static Outcome ofLines(String lines, Shell<ShellSession> opener) throws IOException, InterruptedException {
+        return capture((out, err) -> {
+            try (ShellSession shell = opener.start(out, err)) {
+                LineSource source = new PlainLines(new BufferedReader(new StringReader(lines)), out);
+                return new PromptLoop(shell, source, false).run();
+            }
+        });
+    }
+
+    interface Shell<T> {
+        T start(PrintStream out, PrintStream err) throws IOException, InterruptedException;
+    }
+
+    private static Outcome capture(Shell<Integer> shell) throws IOException, InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = ShellMain.run(
-                arguments,
-                style,
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8));
-        return new Outcome(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), code);
+        int code = shell.start(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
+        return new Outcome(out.toString(UTF_8), err.toString(UTF_8), code);
     }
 
     static Outcome at(String server, List<String> words) throws IOException, InterruptedException {

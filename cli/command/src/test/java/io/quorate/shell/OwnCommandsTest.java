@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +31,7 @@ final class OwnCommandsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private ApacheServer server;
 
     @BeforeEach
@@ -38,15 +39,8 @@ final class OwnCommandsTest {
         server = new ApacheServer(directory);
     }
 
-    @AfterEach
-    void stop() {
-        server.close();
-    }
-
     private Outcome run(String... words) throws Exception {
-        List<String> all = new ArrayList<>(List.of("--server", server.address()));
-        all.addAll(List.of(words));
-        return Outcome.of(ShellStyle.QUORATE, all.toArray(new String[0]));
+        return Outcome.ofQuorate(server.address(), words);
     }
 
     private String out(String... words) throws Exception {

@@ -12,12 +12,9 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
-import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -25,12 +22,13 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jline.reader.Candidate;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,19 +37,21 @@ final class QuorateShellTest {
     @TempDir
     private Path directory;
 
-    private static Outcome run(String server, String... words) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("--server", server));
-        arguments.addAll(List.of(words));
-        return Outcome.of(ShellStyle.QUORATE, arguments.toArray(new String[0]));
+    @AutoClose
+    private ApacheServer server;
+
+    @BeforeEach
+    void start() {
+        server = new ApacheServer(directory);
     }
 
-    private static ShellSession session(String server, PrintStream out, PrintStream err) {
+    private ShellSession session(PrintStream out, PrintStream err) {
         ShellSession shell = new ShellSession(
                 ShellStyle.QUORATE,
                 servers -> ClientSettings.of(servers).withSessionTimeout(Duration.ofSeconds(1)),
                 out,
                 err);
-        shell.expect(server);
+        shell.expect(server.address());
         return shell;
     }
 
@@ -60,24 +60,18 @@ final class QuorateShellTest {
     }
 
     /// Sends `lines` through a pipe.
-    private static Outcome pipe(String server, String lines) throws IOException, InterruptedException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
-        try (ShellSession shell = session(server, printed, new PrintStream(err, true, StandardCharsets.UTF_8))) {
-            LineSource source = new PlainLines(new BufferedReader(new StringReader(lines)), printed);
-            int code = new PromptLoop(shell, source, false).run();
-            return new Outcome(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), code);
-        }
+    private Outcome pipe(String lines) throws IOException, InterruptedException {
+        return Outcome.ofLines(lines, this::session);
+    }
+
+    private Outcome run(String... words) throws IOException, InterruptedException {
+        return Outcome.ofQuorate(server.address(), words);
     }
 
     @Test
     void aCommandPrintsItsAnswerAlone() throws Exception {
-        try (ApacheServer server = new ApacheServer(directory)) {
-            assertThat(run(server.address(), "create", "/a", "hello").exitCode())
-                    .isZero();
-            assertThat(run(server.address(), "get", "/a")).isEqualTo(new Outcome("hello\n", "", 0));
-        }
+        assertThat(run("create", "/a", "hello").exitCode()).isZero();
+        assertThat(run("get", "/a")).isEqualTo(new Outcome("hello\n", "", 0));
     }
 
     @Test
@@ -86,7 +80,7 @@ final class QuorateShellTest {
         try (Socket port = new Socket()) {
             port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String address = "127.0.0.1:" + port.getLocalPort();
-            assertThat(run(address, "ls", "/"))
+            assertThat(Outcome.ofQuorate(address, "ls", "/"))
                     .isEqualTo(new Outcome("", "Cannot connect to " + address + ": Connection refused\n", 1));
         }
     }
@@ -95,7 +89,7 @@ final class QuorateShellTest {
     void aSilentServerIsAwaitedAsLongAsWanted() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
-            assertThat(run(address, "--connect-timeout", "100ms", "ls", "/"))
+            assertThat(Outcome.ofQuorate(address, "--connect-timeout", "100ms", "ls", "/"))
                     .isEqualTo(new Outcome("", "Cannot connect to " + address + ": no reply within 100 ms\n", 1));
         }
     }
@@ -138,52 +132,45 @@ final class QuorateShellTest {
 
     @Test
     void credentialsAreSentAndNeverShown() throws Exception {
-        try (ApacheServer server = new ApacheServer(directory)) {
-            assertThat(run(server.address(), "--auth", "me:sesame", "whoami").out())
-                    .contains("digest: me")
-                    .doesNotContain("sesame");
-            assertThat(run(server.address(), "--auth", "digest:me:sesame", "whoami")
-                            .out())
-                    .contains("digest: me\n");
-            assertThat(run(server.address(), "--auth", "sesame", "whoami"))
-                    .isEqualTo(new Outcome("", "The credentials do not have the form user:password.\n", 1));
-            assertThat(pipe(server.address(), """
-                            addauth digest me:sesame
-                            adauth digest me:sesame
-                            ls /
-                            history
-                            """).out()).isEqualTo("""
-                            zookeeper
-                            0 - ls /
-                            1 - history
-                            """);
-        }
+        assertThat(run("--auth", "me:sesame", "whoami").out())
+                .contains("digest: me")
+                .doesNotContain("sesame");
+        assertThat(run("--auth", "digest:me:sesame", "whoami").out()).contains("digest: me\n");
+        assertThat(run("--auth", "sesame", "whoami"))
+                .isEqualTo(new Outcome("", "The credentials do not have the form user:password.\n", 1));
+        assertThat(pipe("""
+                        addauth digest me:sesame
+                        adauth digest me:sesame
+                        ls /
+                        history
+                        """).out()).isEqualTo("""
+                        zookeeper
+                        0 - ls /
+                        1 - history
+                        """);
     }
 
     @Test
     void pathsAreRelativeToTheCurrentZnode() throws Exception {
-        try (ApacheServer server = new ApacheServer(directory)) {
-            assertThat(pipe(server.address(), """
-                            create /app one
-                            cd app
-                            create x two
-                            get x
-                            get ../app/
-                            cd none
-                            pwd
-                            cd
-                            pwd
-                            """))
-                    .satisfies(outcome -> assertThat(outcome.out()).isEqualTo("two\none\n/app\n/\n"))
-                    .satisfies(outcome -> assertThat(outcome.err()).contains("There is no znode /app/none."));
-        }
+        assertThat(pipe("""
+                        create /app one
+                        cd app
+                        create x two
+                        get x
+                        get ../app/
+                        cd none
+                        pwd
+                        cd
+                        pwd
+                        """))
+                .satisfies(outcome -> assertThat(outcome.out()).isEqualTo("two\none\n/app\n/\n"))
+                .satisfies(outcome -> assertThat(outcome.err()).contains("There is no znode /app/none."));
     }
 
     @Test
     void anExpiredSessionIsReplacedWithItsIdentities() throws Exception {
         BlockingQueue<String> notices = new LinkedBlockingQueue<>();
-        try (ApacheServer server = new ApacheServer(directory);
-                ShellSession shell = session(server.address(), nowhere(), nowhere())) {
+        try (ShellSession shell = session(nowhere(), nowhere())) {
             shell.printEventsWith(notices::add);
             shell.authenticateAs("me:sesame");
             shell.client();
@@ -200,8 +187,7 @@ final class QuorateShellTest {
     @Test
     void aConnectionThatReturnsIsNews() throws Exception {
         BlockingQueue<String> notices = new LinkedBlockingQueue<>();
-        try (ApacheServer server = new ApacheServer(directory);
-                ShellSession shell = session(server.address(), nowhere(), nowhere())) {
+        try (ShellSession shell = session(nowhere(), nowhere())) {
             shell.printEventsWith(notices::add);
             shell.client();
             server.cutConnections();
@@ -212,10 +198,9 @@ final class QuorateShellTest {
 
     @Test
     void aFailedConnectKeepsTheSession() throws Exception {
-        try (ApacheServer server = new ApacheServer(directory);
-                Socket port = new Socket()) {
+        try (Socket port = new Socket()) {
             port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            Outcome outcome = pipe(server.address(), """
+            Outcome outcome = pipe("""
                     create -e /e mine
                     connect 127.0.0.1:%d
                     get /e
@@ -229,8 +214,7 @@ final class QuorateShellTest {
 
     @Test
     void completionOffersTheCommonBeginningOfManyChildren() throws Exception {
-        try (ApacheServer server = new ApacheServer(directory);
-                ShellSession shell = session(server.address(), nowhere(), nowhere())) {
+        try (ShellSession shell = session(nowhere(), nowhere())) {
             shell.await(shell.client().create("/lock", null, Acl.OPEN, CreateMode.PERSISTENT, 0));
             shell.await(shell.client().create("/log", null, Acl.OPEN, CreateMode.PERSISTENT, 0));
             for (int i = 0; i < 120; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.apache.ApacheServer;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +15,7 @@ final class SubtreeCommandsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private ApacheServer server;
 
     @BeforeEach
@@ -23,11 +24,6 @@ final class SubtreeCommandsTest {
         for (String path : List.of("/app", "/app/config", "/app/config/db", "/app/locks", "/app/locks/lock-1")) {
             run("create", path, "data of " + path);
         }
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        server.close();
     }
 
     private Outcome run(String... words) throws Exception {

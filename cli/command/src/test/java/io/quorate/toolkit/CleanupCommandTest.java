@@ -2,6 +2,7 @@ package io.quorate.toolkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -13,8 +14,6 @@ import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,14 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 final class CleanupCommandTest {
     @TempDir
     Path data;
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
     private long counter;
 
     @BeforeEach
@@ -54,19 +50,15 @@ final class CleanupCommandTest {
         directory.log().append(TxnCodec.toLogged(header, create, null));
     }
 
-    private int cleanUp(String retain) {
-        return new CommandLine(new CleanupCommand())
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute("-n", retain, "--data", data.toString());
+    private CommandRun cleanUp(String retain) {
+        return CommandRun.of(new CleanupCommand(), "-n", retain, "--data", data);
     }
 
     @Test
     void aCleanupKeepsWhatAStartNeeds() throws Exception {
-        assertThat(cleanUp("2")).isEqualTo(1);
-        assertThat(err.toString()).startsWith("count should be greater than or equal to 3");
+        assertThat(cleanUp("2").refused()).startsWith("count should be greater than or equal to 3");
         List<Path> before = files();
-        assertThat(cleanUp("3")).isZero();
+        assertThat(cleanUp("3").exitCode()).isZero();
         assertThat(files()).isEqualTo(before);
         try (DataDirectory directory = open()) {
             for (int i = 0; i < 5; i++) {
@@ -76,8 +68,7 @@ final class CleanupCommandTest {
                 directory.log().roll();
             }
         }
-        assertThat(cleanUp("3")).isZero();
-        assertThat(out.toString())
+        assertThat(cleanUp("3").succeeded())
                 .contains("Removing file: ", "snapshot.0", "log.100000009")
                 .doesNotContain("log.10000000a");
         assertThat(files().stream().filter(file -> file.toString().contains("snapshot.")))

@@ -4,18 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.io.RandomAccessFile;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /// Our tools must say of Apache's files what Apache's tools say of them.
 final class ToolkitsTest {
@@ -91,12 +89,22 @@ final class ToolkitsTest {
         for (String path : List.of("/a", "/a/b", "/a/b/c", "/d")) {
             tree.createNode(path, path.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, path.equals("/d") ? SESSION : 0, -1, 7, 8);
         }
-        ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
-        sessions.put(SESSION, 4000);
-        snapshot = directory.resolve("snapshot.7");
-        FileSnap files = new FileSnap(directory.toFile());
-        files.serialize(tree, sessions, snapshot.toFile(), true);
-        files.close();
+        snapshot = writeSnapshot("snapshot.7", tree, Map.of(SESSION, 4000));
+    }
+
+    private static void writeLog(Path folder, long zxid, int type, Record txn) throws IOException {
+        try (FileTxnLog txns = new FileTxnLog(folder.toFile())) {
+            TxnHeader header = new TxnHeader(SESSION, 1, zxid, 1, type);
+            assertThat(txns.append(new Request(SESSION, 1, type, header, txn, zxid)))
+                    .isTrue();
+            txns.commit();
+        }
+    }
+
+    private Path writeSnapshot(String name, DataTree tree, Map<Long, Integer> sessions) throws IOException {
+        Path file = directory.resolve(name);
+        new FileSnap(directory.toFile()).serialize(tree, sessions, file.toFile(), true);
+        return file;
     }
 
     private interface Tool {
@@ -116,28 +124,19 @@ final class ToolkitsTest {
     }
 
     private static String ours(Object command, String... arguments) {
-        StringWriter said = new StringWriter();
-        CommandLine line =
-                new CommandLine(command).setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
-        assertThat(line.execute(arguments)).as(said.toString()).isZero();
-        return said.toString();
+        CommandRun run = CommandRun.of(command, (Object[]) arguments);
+        return run.succeeded() + run.err();
     }
 
     @Test
     void aTerminalGetsEscapesAndAPipeTheCharacters() throws Exception {
         String path = "/a\u202eb";
         Path odd = Files.createDirectory(directory.resolve("odd"));
-        FileTxnLog txns = new FileTxnLog(odd.toFile());
         Record create = new CreateTxn(path, "\u001b[2J".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, false, 1);
-        TxnHeader header = new TxnHeader(SESSION, 1, 1, 1, OpCode.create);
-        txns.append(new Request(SESSION, 1, OpCode.create, header, create, 1));
-        txns.commit();
-        txns.close();
+        writeLog(odd, 1, OpCode.create, create);
         DataTree tree = new DataTree();
         tree.createNode(path, new byte[9], Ids.OPEN_ACL_UNSAFE, 0, -1, 7, 8);
-        String file = odd.resolve("snapshot.7").toString();
-        new FileSnap(odd.toFile())
-                .serialize(tree, new ConcurrentHashMap<>(), Path.of(file).toFile(), false);
+        String file = writeSnapshot("odd/snapshot.7", tree, Map.of()).toString();
 
         assertThat(ours(new LogCommand(), odd + "/log.1")).contains(path);
         System.setProperty("quorate.terminal", "true");
@@ -264,10 +263,7 @@ final class ToolkitsTest {
         for (String path : List.of("/a", "/a-b", "/a-b/x", "/a/b", "/e")) {
             tree.createNode(path, path.repeat(3).getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, 0, -1, 7, 8);
         }
-        Path other = directory.resolve("snapshot.8");
-        FileSnap files = new FileSnap(directory.toFile());
-        files.serialize(tree, new ConcurrentHashMap<>(), other.toFile(), true);
-        files.close();
+        Path other = writeSnapshot("snapshot.8", tree, Map.of());
         for (String limit : List.of("0", "5", "100")) {
             String[] arguments = {"-l", snapshot.toString(), "-r", other.toString(), "-b", limit, "-n", limit};
             String expected = apache(() -> SnapshotComparer.main(arguments));
@@ -284,27 +280,14 @@ final class ToolkitsTest {
     @Test
     void whatIsTooLongForTheToolsIsNotCalledDamaged() throws Exception {
         byte[] data = new byte[65 << 20];
-        FileTxnLog txns = new FileTxnLog(directory.toFile());
-        TxnHeader header = new TxnHeader(SESSION, 1, 99, 1, OpCode.setData);
-        assertThat(txns.append(new Request(SESSION, 1, OpCode.setData, header, new SetDataTxn("/a", data, 1), 99)))
-                .isTrue();
-        txns.commit();
-        txns.close();
+        writeLog(directory, 99, OpCode.setData, new SetDataTxn("/a", data, 1));
         DataTree tree = new DataTree();
         tree.createNode("/a", data, Ids.OPEN_ACL_UNSAFE, 0, -1, 7, 8);
-        FileSnap files = new FileSnap(directory.toFile());
-        files.serialize(tree, new ConcurrentHashMap<>(), snapshot.toFile(), true);
-        files.close();
+        snapshot = writeSnapshot("snapshot.7", tree, Map.of());
 
-        for (var command : Map.of(new LogCommand(), directory.resolve("log.63"), new SnapshotCommand(), snapshot)
-                .entrySet()) {
-            StringWriter said = new StringWriter();
-            int code = new CommandLine(command.getKey())
-                    .setOut(new PrintWriter(said))
-                    .setErr(new PrintWriter(said))
-                    .execute(command.getValue().toString());
-            assertThat(code).isEqualTo(1);
-            assertThat(said.toString()).contains("is not damaged", "-Djute.maxbuffer=134217728");
-        }
+        assertThat(List.of(
+                        CommandRun.of(new LogCommand(), directory.resolve("log.63")),
+                        CommandRun.of(new SnapshotCommand(), snapshot)))
+                .allSatisfy(run -> assertThat(run.refused()).contains("is not damaged", "-Djute.maxbuffer=134217728"));
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
+import io.quorate.subtree.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,16 +97,10 @@ record ChildrenPages(Client client) {
 
     private Response.NamesAndStat part(String path, @Nullable String after)
             throws InterruptedException, HttpErrorException {
-        try {
-            return Client.await(client.getChildrenBehind(path, after));
-        } catch (RequestException e) {
-            if (e.is(Failure.NO_NODE)) {
-                // The message of the server names the path of the part.
-                throw new HttpErrorException(
-                        404, Failure.NO_NODE.name(), path + " does not exist.", new Fields().with("path", path));
-            }
-            throw e;
-        }
+        // The message of the server names the path of the part.
+        return Calls.awaitUnless(Failure.NO_NODE, client.getChildrenBehind(path, after))
+                .orElseThrow(() -> new HttpErrorException(
+                        404, Failure.NO_NODE.name(), path + " does not exist.", new Fields().with("path", path)));
     }
 
     private List<Child> children(String path, List<String> names) throws InterruptedException {

@@ -1,12 +1,11 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
-import io.quorate.client.Client;
 import io.quorate.client.Failure;
-import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.storage.inspection.ZnodeChange;
 import io.quorate.storage.inspection.ZnodeHistory;
+import io.quorate.subtree.Calls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,16 +33,9 @@ final class HistoryPage {
     }
 
     Fields of(Visitor visitor, String path) throws IOException, InterruptedException {
-        boolean exists = true;
-        try {
-            // Fails if the visitor may not read the znode, and so hides its history too.
-            var unused = Client.await(visitor.client().getData(path, false));
-        } catch (RequestException e) {
-            if (!e.is(Failure.NO_NODE)) {
-                throw e;
-            }
-            exists = false;
-        }
+        // Fails if the visitor may not read the znode, and so hides its history too.
+        boolean exists = Calls.awaitUnless(Failure.NO_NODE, visitor.client().getData(path, false))
+                .isPresent();
         List<ZnodeChange> changes;
         turn.lockInterruptibly();
         try {

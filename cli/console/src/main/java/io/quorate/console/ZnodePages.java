@@ -8,6 +8,7 @@ import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.replica.SessionsAndWatches;
+import io.quorate.subtree.Calls;
 import io.quorate.subtree.ExportWriter;
 import java.util.Base64;
 import java.util.List;
@@ -20,9 +21,9 @@ record ZnodePages(Client client) {
 
     /// Omits the fields that the visitor may not read.
     Fields znode(String path) throws InterruptedException {
-        Optional<Response.Data> data = ifAllowed(() -> Client.await(client.getData(path, false)));
+        Optional<Response.Data> data = Calls.awaitUnless(Failure.NO_AUTH, client.getData(path, false));
         // The ADMIN permission is enough to read the ACL.
-        Optional<Response.AclAndStat> acl = ifAllowed(() -> Client.await(client.getAcl(path)));
+        Optional<Response.AclAndStat> acl = Calls.awaitUnless(Failure.NO_AUTH, client.getAcl(path));
         Stat stat = data.map(Response.Data::stat)
                 .or(() -> acl.map(Response.AclAndStat::stat))
                 .orElse(null);
@@ -33,21 +34,6 @@ record ZnodePages(Client client) {
                 .with("stat", stat == null ? null : stat(stat));
         data.ifPresent(found -> fields.with(content(found.data()).values()));
         return fields.with("quota", quota(path, "zookeeper_limits")).with("used", quota(path, "zookeeper_stats"));
-    }
-
-    private interface Read<T> {
-        T get() throws InterruptedException;
-    }
-
-    private static <T> Optional<T> ifAllowed(Read<T> read) throws InterruptedException {
-        try {
-            return Optional.of(read.get());
-        } catch (RequestException e) {
-            if (e.is(Failure.NO_AUTH)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /// `text` if the data are text, else `base64`. Both are missing if the znode has no data, not even empty ones.

@@ -3,7 +3,6 @@ package io.quorate.subtree;
 import io.quorate.client.Client;
 import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
-import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.model.ZnodePath;
 import java.util.ArrayDeque;
@@ -26,13 +25,7 @@ public final class Parents {
     /// Creates a persistent znode, unless it exists: another client may create the same parent at the same time.
     public static void createIfAbsent(Client client, String path, byte @Nullable [] data, List<Acl> acl)
             throws InterruptedException {
-        try {
-            var unused = Client.await(client.create(path, data, acl, CreateMode.PERSISTENT, 0));
-        } catch (RequestException e) {
-            if (!e.is(Failure.NODE_EXISTS)) {
-                throw e;
-            }
-        }
+        var unused = Calls.awaitUnless(Failure.NODE_EXISTS, client.create(path, data, acl, CreateMode.PERSISTENT, 0));
     }
 
     /// The highest one that does not exist; null if all exist.

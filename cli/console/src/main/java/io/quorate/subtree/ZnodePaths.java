@@ -16,6 +16,11 @@ public final class ZnodePaths {
         return znode.equals(above) || znode.startsWith(ZnodePath.child(above, ""));
     }
 
+    /// Returns the number of names in `path`; 0 for the root.
+    public static int depth(String path) {
+        return path.equals("/") ? 0 : (int) path.chars().filter(c -> c == '/').count();
+    }
+
     public static boolean isSystem(String path) {
         return isWithin(path, "/zookeeper");
     }

@@ -29,7 +29,7 @@ final class WordsTest {
 
     @Test
     void everyTextOfThePagesHasAChineseOne() {
-        assertThat(words(all())).containsAll(found(TRANSLATED, pages()));
+        assertThat(words(read(PAGES, ".js"))).containsAll(found(TRANSLATED, pages()));
     }
 
     @Test
@@ -69,10 +69,6 @@ final class WordsTest {
 
     private static String text(String literal) {
         return literal.substring(1, literal.length() - 1).replaceAll("\\\\(.)", "$1");
-    }
-
-    private static String all() {
-        return read(PAGES, ".js");
     }
 
     /// Without the tables of words.

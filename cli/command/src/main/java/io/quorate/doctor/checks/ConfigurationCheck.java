@@ -184,13 +184,11 @@ public final class ConfigurationCheck {
                     "jute.maxbuffer=" + frame + ": a few such requests fill the heap of every server.",
                     "Keep large data elsewhere and their address in a znode.");
         }
-        boolean passwords = configured.entries().keySet().stream()
-                .anyMatch(key -> key.endsWith(".password") || key.endsWith("superDigest"));
-        if (passwords && configured.file() != null && FileOwners.othersMayRead(configured.file())) {
-            String keys = configured.entries().keySet().stream()
-                    .filter(key -> key.endsWith(".password") || key.endsWith("superDigest"))
-                    .sorted()
-                    .collect(Collectors.joining(", "));
+        String keys = configured.entries().keySet().stream()
+                .filter(key -> key.endsWith(".password") || key.endsWith("superDigest"))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!keys.isEmpty() && configured.file() != null && FileOwners.othersMayRead(configured.file())) {
             findings.warning(
                     configured.name(),
                     "Everybody on this machine may read the file, and it holds " + keys + ".",

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that the directories exist, who owns them, and whether they contain unknown files.
@@ -187,8 +188,7 @@ public final class DirectoryCheck {
         String first = files.stream()
                 .limit(3)
                 .map(file -> String.valueOf(file.getFileName()))
-                .reduce((a, b) -> a + ", " + b)
-                .orElse("");
+                .collect(Collectors.joining(", "));
         return files.size() > 3 ? first + " and " + (files.size() - 3) + " more" : first;
     }
 }

@@ -85,9 +85,6 @@ public final class EpochCheck {
                             + ". A start makes them from that; a promise of a later epoch would be forgotten.",
                     "Nothing needs to be done if a release before 3.4 left it so. Otherwise look for them: were the"
                             + " files copied without them?");
-        } else if (!folder.snapshots().isEmpty() || !folder.logs().isEmpty()) {
-            // A server without data has accepted no epoch.
-            return;
         }
     }
 

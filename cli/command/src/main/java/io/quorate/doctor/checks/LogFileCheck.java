@@ -7,9 +7,7 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.log.LogTail;
-import io.quorate.storage.snapshot.SnapshotSummary;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Checks that the log is one history: no damaged file, no gap, and no files of a discarded history.
@@ -57,12 +55,7 @@ public final class LogFileCheck {
             // Txns may be missing, and a start can only detect that while this file exists.
             tail(log);
         } else if (log.tail() == LogTail.DAMAGED || (log.tail() == LogTail.SCATTERED && !newest)) {
-            report(
-                    log,
-                    log.validBytes() == 0
-                            ? "It is no log: " + log.problem() + "."
-                            : "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".",
-                    FROM_PEERS);
+            report(log, log.validBytes() == 0 ? "It is no log: " + log.problem() + "." : damage(log), FROM_PEERS);
         } else if (!folder.inUse() || !newest) {
             String what = log.validBytes() == 0 && log.sizeBytes() < 16
                     ? "It has " + log.sizeBytes()
@@ -117,12 +110,15 @@ public final class LogFileCheck {
                                     + ", was cut off. Apache's servers leave it so and go on in the next file.",
                             "");
                 } else {
-                    report(log, "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".", FROM_PEERS);
+                    report(log, damage(log), FROM_PEERS);
                 }
             }
-            case DAMAGED ->
-                report(log, "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".", FROM_PEERS);
+            case DAMAGED -> report(log, damage(log), FROM_PEERS);
         }
+    }
+
+    private static String damage(LogSummary log) {
+        return "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".";
     }
 
     /// An error if a start needs the file, else a warning.
@@ -197,16 +193,13 @@ public final class LogFileCheck {
     /// Log files that end before the snapshot begins. The snapshot came from a leader, and the last txns of these
     /// files may never have been committed.
     private void orphans(Zxid end, List<LogSummary> logs) {
-        List<Path> files = new ArrayList<>();
-        for (LogSummary log : logs) {
-            files.add(log.file());
-        }
+        List<Path> files = logs.stream().map(LogSummary::file).toList();
         String what =
                 "The log " + (files.size() == 1 ? "in it" : "in " + files.size() + " files up to it") + " ends at "
                         + end + " and does not lead to the snapshot at " + folder.base()
                         + ", which came from a leader: its last txns may never have been committed. A start does not need"
                         + " it, but a server of Apache's that leads may send it to others.";
-        boolean safe = folder.newestGood().map(SnapshotSummary::isUsable).orElse(false) && !folder.inUse();
+        boolean safe = folder.newestGood().isPresent() && !folder.inUse();
         if (safe) {
             findings.repairable(Severity.WARNING, files.getLast(), what, new Repair.MoveAside(files));
         } else {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Checks by the replies of running servers that they are one healthy, synchronised ensemble. Writes nothing.
@@ -154,9 +155,7 @@ public final class RunningEnsembleCheck {
     private void followers() {
         for (RunningServer server : serving) {
             OptionalDouble synced = server.metric("synced_followers");
-            long voters = server.members().stream()
-                    .filter(member -> !member.observer())
-                    .count();
+            long voters = server.voters();
             if (server.is("leader") && synced.isPresent() && voters > 0 && synced.getAsDouble() < voters - 1) {
                 findings.error(
                         server.name(),
@@ -189,39 +188,37 @@ public final class RunningEnsembleCheck {
     }
 
     private void versions() {
-        Map<String, String> versions = new TreeMap<>();
-        for (RunningServer server : servers) {
-            server.version().ifPresent(version -> versions.merge(version, server.name(), (a, b) -> a + ", " + b));
-        }
+        Map<String, String> versions = namesBy(RunningServer::version);
         if (versions.size() > 1) {
             findings.warning(
                     all(),
-                    "They are of different versions: "
-                            + versions.entrySet().stream()
-                                    .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
-                                    .collect(Collectors.joining(", "))
-                            + ".",
+                    "They are of different versions: " + withNames(versions) + ".",
                     "Use different versions only during an upgrade or migration: complete it.");
         }
     }
 
     private void sameness() {
         for (String key : SHARED) {
-            Map<String, String> values = new TreeMap<>();
-            for (RunningServer server : servers) {
-                server.setting(key).ifPresent(value -> values.merge(value, server.name(), (a, b) -> a + ", " + b));
-            }
+            Map<String, String> values = namesBy(server -> server.setting(key));
             if (values.size() > 1) {
-                findings.warning(
-                        all(),
-                        key + " differs: "
-                                + values.entrySet().stream()
-                                        .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
-                                        .collect(Collectors.joining(", "))
-                                + ".",
-                        "Use one value on all servers.");
+                findings.warning(all(), key + " differs: " + withNames(values) + ".", "Use one value on all servers.");
             }
         }
+    }
+
+    /// Returns each value that servers report, with the names of those servers.
+    private Map<String, String> namesBy(Function<RunningServer, Optional<String>> report) {
+        Map<String, String> names = new TreeMap<>();
+        for (RunningServer server : servers) {
+            report.apply(server).ifPresent(value -> names.merge(value, server.name(), (a, b) -> a + ", " + b));
+        }
+        return names;
+    }
+
+    private static String withNames(Map<String, String> names) {
+        return names.entrySet().stream()
+                .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
+                .collect(Collectors.joining(", "));
     }
 
     private void identities() {
@@ -241,12 +238,8 @@ public final class RunningEnsembleCheck {
     }
 
     private void lists(List<ConfiguredServer> configurations) {
-        Map<String, String> lists = new TreeMap<>();
-        for (RunningServer server : servers) {
-            if (!server.members().isEmpty()) {
-                lists.merge(text(server.members()), server.name(), (a, b) -> a + ", " + b);
-            }
-        }
+        Map<String, String> lists =
+                namesBy(server -> Optional.of(text(server.members())).filter(list -> !list.isEmpty()));
         if (lists.size() > 1) {
             findings.error(
                     all(),
@@ -332,7 +325,7 @@ public final class RunningEnsembleCheck {
                     "Raise the limit (ulimit -n), or find the client that opens so many.");
         }
         Optional<String> version = server.version();
-        if (version.isPresent() && ServerRelease.isApacheBefore(version.get(), 3, 9, 4)) {
+        if (version.isPresent() && ServerRelease.isApacheBefore(version.get(), "3.9.4")) {
             findings.note(
                     server.name(),
                     "It is Apache ZooKeeper " + version.get()

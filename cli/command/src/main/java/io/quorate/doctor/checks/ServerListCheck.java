@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /// Checks each list of servers, and that all configurations have the same.
@@ -123,55 +123,34 @@ public final class ServerListCheck {
     }
 
     private static void ports(ConfiguredServer configured, Findings findings) {
-        Map<String, String> users = new TreeMap<>();
+        Map<String, String> users = new HashMap<>();
         for (ServerEntry server : configured.servers()) {
-            take(
-                    users,
-                    server.host(),
-                    server.quorumPort(),
-                    "server." + server.id() + "'s quorum port",
-                    configured,
-                    findings);
-            take(
-                    users,
-                    server.host(),
-                    server.electionPort(),
-                    "server." + server.id() + "'s election port",
-                    configured,
-                    findings);
-            takeForClients(users, server, server.clientAddress(), "client port", configured, findings);
-            takeForClients(users, server, server.secureClientAddress(), "port for TLS clients", configured, findings);
+            portsByPurpose(server).forEach((purpose, port) -> {
+                String address = server.host() + ":" + port;
+                String user = "server." + server.id() + "'s " + purpose;
+                String other = users.putIfAbsent(address, user);
+                if (other != null) {
+                    findings.error(
+                            configured.name(),
+                            address + " is both " + other + " and " + user + ": only one of them can have it.",
+                            "Give each a port of its own.");
+                }
+            });
         }
     }
 
-    private static void takeForClients(
-            Map<String, String> users,
-            ServerEntry server,
-            String address,
-            String purpose,
-            ConfiguredServer configured,
-            Findings findings) {
+    private static Map<String, Integer> portsByPurpose(ServerEntry server) {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        ports.put("quorum port", server.quorumPort());
+        ports.put("election port", server.electionPort());
+        portOf(server.clientAddress()).ifPresent(port -> ports.put("client port", port));
+        portOf(server.secureClientAddress()).ifPresent(port -> ports.put("port for TLS clients", port));
+        return ports;
+    }
+
+    private static OptionalInt portOf(String address) {
         String digits = address.substring(address.lastIndexOf(':') + 1);
-        if (digits.matches("\\d{1,5}")) {
-            int port = Integer.parseInt(digits);
-            take(users, server.host(), port, "server." + server.id() + "'s " + purpose, configured, findings);
-        }
-    }
-
-    private static void take(
-            Map<String, String> users,
-            String host,
-            int port,
-            String who,
-            ConfiguredServer configured,
-            Findings findings) {
-        String other = users.putIfAbsent(host + ":" + port, who);
-        if (other != null) {
-            findings.error(
-                    configured.name(),
-                    host + ":" + port + " is both " + other + " and " + who + ": only one of them can have it.",
-                    "Give each a port of its own.");
-        }
+        return digits.matches("\\d{1,5}") ? OptionalInt.of(Integer.parseInt(digits)) : OptionalInt.empty();
     }
 
     private static void compare(ConfiguredServer one, ConfiguredServer other, Findings findings) {

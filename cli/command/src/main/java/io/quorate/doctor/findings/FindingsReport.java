@@ -1,5 +1,6 @@
 package io.quorate.doctor.findings;
 
+import io.quorate.command.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,8 +75,7 @@ public final class FindingsReport {
                     .filter(finding -> finding.severity() == severity)
                     .count();
             if (count > 0) {
-                String word = severity.word().toLowerCase(Locale.ROOT);
-                parts.add(count + " " + word + (count == 1 ? "" : "s"));
+                parts.add(Sentences.count(count, severity.word().toLowerCase(Locale.ROOT)));
             }
         }
         boolean only = findings.count(Severity.ERROR) + findings.count(Severity.WARNING) == 0;
@@ -84,27 +84,11 @@ public final class FindingsReport {
 
     /// Breaks text into lines.
     public static List<String> wrapped(String sentences) {
-        return wrapped(sentences, 0, "");
+        return Sentences.wrap("", sentences, WIDTH);
     }
 
     private static List<String> wrapped(String sentence, String mark) {
-        return wrapped(sentence, INDENT, mark);
-    }
-
-    private static List<String> wrapped(String sentence, int indent, String mark) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder(" ".repeat(indent)).append(mark);
-        int empty = line.length();
-        for (String word : sentence.split("\\s+", -1)) {
-            if (line.length() > empty && line.length() + 1 + word.length() > WIDTH) {
-                lines.add(line.toString());
-                line = new StringBuilder(" ".repeat(indent + mark.length()));
-                empty = line.length();
-            }
-            line.append(line.length() > empty ? " " : "").append(word);
-        }
-        lines.add(line.toString());
-        return lines;
+        return Sentences.wrap(" ".repeat(INDENT) + mark, sentence, WIDTH);
     }
 
     private static String pad(String word) {

@@ -4,6 +4,7 @@ import io.quorate.client.Client;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.Sentences;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.Stat;
@@ -168,7 +169,7 @@ final class AclCommands {
         pipeline.finish();
         new Output(shell)
                 .done(
-                        "Changed the ACL of " + CopyCommands.count(changed[0]),
+                        "Changed the ACL of " + Sentences.count(changed[0], "znode"),
                         json -> json.text("path", top).number("changed", changed[0]));
         Failures.report(omissions);
     }

@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.Sentences;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellStyle;
 import java.util.ArrayList;
@@ -74,16 +75,6 @@ final class CommandGroups {
 
     /// Breaks the text between words and indents it as far as its first line.
     private static String wrapped(String first, String text) {
-        StringBuilder lines = new StringBuilder(first);
-        int column = first.length();
-        for (String word : text.split(" ", -1)) {
-            if (column + word.length() >= COLUMNS && column > first.length()) {
-                lines.append(System.lineSeparator()).append(" ".repeat(first.length()));
-                column = first.length();
-            }
-            lines.append(column > first.length() ? " " : "").append(word);
-            column += word.length() + 1;
-        }
-        return lines.append(System.lineSeparator()).toString();
+        return String.join(System.lineSeparator(), Sentences.wrap(first, text, COLUMNS - 1)) + System.lineSeparator();
     }
 }

@@ -68,7 +68,7 @@ public final class Commands {
         };
     }
 
-    static @Nullable Command find(String name, ShellStyle style) {
+    public static @Nullable Command find(String name, ShellStyle style) {
         for (Command command : all(style)) {
             if (command.name().equals(name)) {
                 return command;

@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.Sentences;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -45,11 +46,7 @@ final class CopyCommands {
     }
 
     static String leftOut(long ephemerals) {
-        return ephemerals == 0 ? "" : "; left out " + ephemerals + (ephemerals == 1 ? " ephemeral" : " ephemerals");
-    }
-
-    static String count(long znodes) {
-        return znodes == 1 ? "1 znode" : znodes + " znodes";
+        return ephemerals == 0 ? "" : "; left out " + Sentences.count(ephemerals, "ephemeral");
     }
 
     private static void refuseBelowItself(ZnodeLocation from, ZnodeLocation to) throws InterruptedException {
@@ -69,7 +66,7 @@ final class CopyCommands {
             copying.run();
             new Output(shell)
                     .done(
-                            "Copied " + count(copying.copied) + leftOut(copying.ephemerals),
+                            "Copied " + Sentences.count(copying.copied, "znode") + leftOut(copying.ephemerals),
                             json -> json.text("from", from.toString())
                                     .text("to", to.toString())
                                     .number("copied", copying.copied)
@@ -159,7 +156,7 @@ final class CopyCommands {
         List<Response.Result> unused = shell.await(shell.client().multi(ZnodeCopy.moveRequests(copies, from, to)));
         new Output(shell)
                 .done(
-                        "Moved " + count(copies.size()),
+                        "Moved " + Sentences.count(copies.size(), "znode"),
                         json -> json.text("from", from).text("to", to).number("moved", copies.size()));
     }
 

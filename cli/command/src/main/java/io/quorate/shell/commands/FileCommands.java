@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.command.Sentences;
 import io.quorate.command.TerminalWriter;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -61,7 +62,8 @@ final class FileCommands {
             throw FileFailure.of("write", String.valueOf(file), e);
         }
         Output output = new Output(shell);
-        String text = "Exported " + CopyCommands.count(exported.znodes()) + CopyCommands.leftOut(exported.ephemerals());
+        String text =
+                "Exported " + Sentences.count(exported.znodes(), "znode") + CopyCommands.leftOut(exported.ephemerals());
         if (file == null) {
             output.note(text);
         } else {

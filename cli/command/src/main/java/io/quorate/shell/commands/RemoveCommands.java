@@ -3,6 +3,7 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.Sentences;
 import io.quorate.protocol.client.Request;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
@@ -168,7 +169,7 @@ final class RemoveCommands {
         long deleted = SubtreeDeletion.delete(shell.client(), path, batch, omissions);
         new Output(shell)
                 .done(
-                        "Deleted " + CopyCommands.count(deleted),
+                        "Deleted " + Sentences.count(deleted, "znode"),
                         json -> json.text("path", path).number("deleted", deleted));
         Failures.report(omissions);
     }

@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.CreateMode;
 import io.quorate.client.RequestException;
+import io.quorate.command.Sentences;
 import io.quorate.model.Acl;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
@@ -77,7 +78,7 @@ final class TransactionCommand {
         }
         new Output(shell)
                 .done(
-                        "Applied " + (lines.size() == 1 ? "1 operation" : lines.size() + " operations")
+                        "Applied " + Sentences.count(lines.size(), "operation")
                                 + (created.isEmpty() ? "" : ", created " + String.join(" ", created)),
                         json -> json.number("operations", lines.size()).texts("created", created));
     }

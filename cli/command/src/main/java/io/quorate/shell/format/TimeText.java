@@ -1,5 +1,6 @@
 package io.quorate.shell.format;
 
+import io.quorate.command.Sentences;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -9,12 +10,19 @@ import java.util.Locale;
 /// Formats times and ages.
 public final class TimeText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);
 
     private TimeText() {}
 
     /// In the user's time zone.
     public static String of(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
+    }
+
+    /// The form of `Date.toString`, which ZooKeeper's tools print.
+    public static String asDate(long millis) {
+        return DATE.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
     }
 
     /// The largest unit only: `5 minutes ago`.
@@ -34,6 +42,6 @@ public final class TimeText {
     }
 
     private static String count(long number, String unit) {
-        return number + " " + unit + (number == 1 ? "" : "s") + " ago";
+        return Sentences.count(number, unit) + " ago";
     }
 }

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.lock;
-
-import org.jspecify.annotations.NullMarked;

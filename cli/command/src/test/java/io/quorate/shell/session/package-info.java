@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.shell.session;
-
-import org.jspecify.annotations.NullMarked;

@@ -241,7 +241,7 @@ final class QuorateShellTest {
     }
 
     private static Command command(String syntax, Flag... flags) {
-        return new Command("any", syntax, "", 0, List.of(flags), (ignored, shell) -> {});
+        return Command.named("any", syntax).flags(List.of(flags)).does("", (ignored, shell) -> {});
     }
 
     private static List<String> completed(ShellSession shell, String word) {

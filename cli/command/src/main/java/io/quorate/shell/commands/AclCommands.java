@@ -11,7 +11,6 @@ import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.Pipeline;
@@ -31,66 +30,45 @@ final class AclCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                        "getAcl",
-                        "[-s] path",
-                        "show the ACL of a znode",
-                        1,
-                        List.of(Flag.of("s", "show the stat too")),
-                        AclCommands::getAcl),
-                new Command(
-                        "setAcl",
-                        "[-s] [-v version] [-R] path acl",
-                        "change the ACL of a znode (scheme:id:cdrwa, comma-separated)",
-                        2,
-                        List.of(
-                                Flag.of("s", "show the new stat"),
-                                new Flag("v", "version", "only if the ACL has this version"),
-                                Flag.of("R", "include all znodes below it")),
-                        AclCommands::setAcl),
-                new Command(
-                        "addauth",
-                        "scheme auth",
-                        "add an identity to this session",
-                        1,
-                        List.of(),
-                        AclCommands::addAuth),
-                new Command("whoami", "", "show the identities of this session", 0, List.of(), AclCommands::whoAmI)
-                        .with(0, "whoami"));
+                Command.named("getAcl", "[-s] path")
+                        .words(1, Command.ANY)
+                        .flag("s", "show the stat too")
+                        .does("show the ACL of a znode", AclCommands::getAcl),
+                Command.named("setAcl", "[-s] [-v version] [-R] path acl")
+                        .words(2, Command.ANY)
+                        .flag("s", "show the new stat")
+                        .flag("v", "version", "only if the ACL has this version")
+                        .flag("R", "include all znodes below it")
+                        .does("change the ACL of a znode (scheme:id:cdrwa, comma-separated)", AclCommands::setAcl),
+                Command.named("addauth", "scheme auth")
+                        .words(1, Command.ANY)
+                        .does("add an identity to this session", AclCommands::addAuth),
+                Command.named("whoami", "")
+                        .words(0)
+                        .examples("whoami")
+                        .does("show the identities of this session", AclCommands::whoAmI));
     }
 
     static List<Command> own() {
         return List.of(
-                new Command(
-                                "getAcl",
-                                "[-s] path...",
-                                "show who may do what with znodes, as setAcl takes it",
-                                1,
-                                List.of(Flag.of("s", "show the stat too")),
-                                AclCommands::getAcl)
-                        .with(Command.ANY, "getAcl /app"),
-                new Command(
-                                "setAcl",
-                                "[-R] [-v version] [-s] path acl...",
+                Command.named("getAcl", "[-s] path...")
+                        .words(1, Command.ANY)
+                        .flag("s", "show the stat too")
+                        .examples("getAcl /app")
+                        .does("show who may do what with znodes, as setAcl takes it", AclCommands::getAcl),
+                Command.named("setAcl", "[-R] [-v version] [-s] path acl...")
+                        .words(2, Command.ANY)
+                        .flag("R", "include all znodes below it")
+                        .flag("v", "version", "only if the ACL has this version")
+                        .flag("s", "show the new stat")
+                        .examples("setAcl -R /app auth::cdrwa world:anyone:r", "setAcl /app ip:10.0.0.0/8:cdrwa")
+                        .does(
                                 "change the ACL of a znode: SCHEME:ID:PERMISSIONS (create, delete, read, write, admin)",
-                                2,
-                                List.of(
-                                        Flag.of("R", "include all znodes below it"),
-                                        new Flag("v", "version", "only if the ACL has this version"),
-                                        Flag.of("s", "show the new stat")),
-                                AclCommands::setAcl)
-                        .with(
-                                Command.ANY,
-                                "setAcl -R /app auth::cdrwa world:anyone:r",
-                                "setAcl /app ip:10.0.0.0/8:cdrwa"),
-                new Command(
-                                "addauth",
-                                "scheme [credentials]",
-                                "log this session in",
-                                1,
-                                List.of(),
-                                AclCommands::addAuth)
-                        .with(2, "addauth digest alice:secret"));
+                                AclCommands::setAcl),
+                Command.named("addauth", "scheme [credentials]")
+                        .words(1, 2)
+                        .examples("addauth digest alice:secret")
+                        .does("log this session in", AclCommands::addAuth));
     }
 
     private static void getAcl(Arguments arguments, ShellSession shell) throws InterruptedException {

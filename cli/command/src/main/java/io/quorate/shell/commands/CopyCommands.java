@@ -7,7 +7,6 @@ import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.MultiPipeline;
@@ -25,24 +24,18 @@ final class CopyCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                                "cp",
-                                "[-f] from to",
+                Command.named("cp", "[-f] from to")
+                        .words(2)
+                        .flag("f", "overwrite existing znodes")
+                        .flag("r", "without effect: a copy is always recursive")
+                        .examples("cp /app /app-old", "cp /app zk2.example.com:2181/app")
+                        .does(
                                 "copy a znode and all below it, with data and ACLs; host:port/path is in another ensemble",
-                                2,
-                                List.of(
-                                        Flag.of("f", "overwrite existing znodes"),
-                                        Flag.of("r", "without effect: a copy is always recursive")),
-                                CopyCommands::copy)
-                        .with(2, "cp /app /app-old", "cp /app zk2.example.com:2181/app"),
-                new Command(
-                                "mv",
-                                "from to",
-                                "move a znode and all below it, all at once or not at all",
-                                2,
-                                List.of(),
-                                CopyCommands::move)
-                        .with(2, "mv /app/old /app/new"));
+                                CopyCommands::copy),
+                Command.named("mv", "from to")
+                        .words(2)
+                        .examples("mv /app/old /app/new")
+                        .does("move a znode and all below it, all at once or not at all", CopyCommands::move));
     }
 
     static String leftOut(long ephemerals) {

@@ -6,7 +6,6 @@ import io.quorate.client.RequestException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.MultiPipeline;
@@ -27,24 +26,21 @@ final class DifferenceCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                                "diff",
-                                "path other | path host:port[,host:port...][/chroot] [path there]",
+                Command.named("diff", "path other | path host:port[,host:port...][/chroot] [path there]")
+                        .words(2, 3)
+                        .examples("diff /app /app-old", "diff /app zk2.example.com:2181")
+                        .does(
                                 "compare a subtree with another one, here or in another ensemble: - is only in the first,"
                                         + " + only in the second, ~ differs",
-                                2,
-                                List.of(),
-                                DifferenceCommands::compare)
-                        .with(3, "diff /app /app-old", "diff /app zk2.example.com:2181"),
-                new Command(
-                                "mirror",
-                                "[-f] from to",
+                                DifferenceCommands::compare),
+                Command.named("mirror", "[-f] from to")
+                        .words(2)
+                        .flag("f", "do not ask")
+                        .examples("mirror /app zk2.example.com:2181/app")
+                        .does(
                                 "make a subtree equal to another one: create, change and delete; host:port/path is in"
                                         + " another ensemble",
-                                2,
-                                List.of(Flag.of("f", "do not ask")),
-                                DifferenceCommands::mirror)
-                        .with(2, "mirror /app zk2.example.com:2181/app"));
+                                DifferenceCommands::mirror));
     }
 
     // ---- diff

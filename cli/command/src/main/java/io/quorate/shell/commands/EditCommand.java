@@ -26,9 +26,10 @@ final class EditCommand {
     private EditCommand() {}
 
     static List<Command> all() {
-        return List.of(
-                new Command("edit", "path", "change the data of a znode in $EDITOR", 1, List.of(), EditCommand::edit)
-                        .with(1, "edit /app/config"));
+        return List.of(Command.named("edit", "path")
+                .words(1)
+                .examples("edit /app/config")
+                .does("change the data of a znode in $EDITOR", EditCommand::edit));
     }
 
     private static void edit(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -28,43 +28,32 @@ public final class EnsembleCommands {
     static List<Command> all() {
         Flag stat = Flag.of("s", "show the stat too");
         return List.of(
-                new Command(
-                                "config",
-                                "[-c] [-w] [-s]",
-                                "show the servers of the ensemble",
-                                0,
-                                List.of(
-                                        Flag.of("c", "only the version and the client addresses"),
-                                        Flag.of("w", "leave a watch"),
-                                        stat),
-                                EnsembleCommands::config)
-                        .with(0, "config -c"),
-                new Command(
+                Command.named("config", "[-c] [-w] [-s]")
+                        .words(0)
+                        .flag("c", "only the version and the client addresses")
+                        .flag("w", "leave a watch")
+                        .flag(stat)
+                        .examples("config -c")
+                        .does("show the servers of the ensemble", EnsembleCommands::config),
+                Command.named(
                                 "reconfig",
                                 "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | [-add"
-                                        + " serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]",
-                                "change the servers of the ensemble",
-                                0,
-                                List.of(
-                                        stat,
-                                        new Flag(
-                                                "v",
-                                                "version",
-                                                "only if the configuration has this version, in hexadecimal"),
-                                        new Flag("file", "path", "a file with the new list of servers"),
-                                        new Flag("members", "servers", "the new list of servers"),
-                                        new Flag("add", "servers", "servers to add, or to change"),
-                                        new Flag("remove", "ids", "servers to remove")),
-                                EnsembleCommands::reconfig)
-                        .with(0, "reconfig -add 'server.4=zk4.example.com:2888:3888;2181'", "reconfig -remove 4"),
-                new Command(
-                                "sync",
-                                "path",
+                                        + " serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]")
+                        .words(0)
+                        .flag(stat)
+                        .flag("v", "version", "only if the configuration has this version, in hexadecimal")
+                        .flag("file", "path", "a file with the new list of servers")
+                        .flag("members", "servers", "the new list of servers")
+                        .flag("add", "servers", "servers to add, or to change")
+                        .flag("remove", "ids", "servers to remove")
+                        .examples("reconfig -add 'server.4=zk4.example.com:2888:3888;2181'", "reconfig -remove 4")
+                        .does("change the servers of the ensemble", EnsembleCommands::reconfig),
+                Command.named("sync", "path")
+                        .words(1)
+                        .examples("sync /")
+                        .does(
                                 "wait until the server of this session has caught up with the leader",
-                                1,
-                                List.of(),
-                                EnsembleCommands::sync)
-                        .with(1, "sync /"));
+                                EnsembleCommands::sync));
     }
 
     private static void config(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -6,7 +6,6 @@ import io.quorate.command.Sentences;
 import io.quorate.command.TerminalWriter;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
@@ -28,22 +27,17 @@ final class FileCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                                "export",
-                                "path [file]",
+                Command.named("export", "path [file]")
+                        .words(1, 2)
+                        .examples("export /app app.yaml")
+                        .does(
                                 "write a subtree as JSON, or as YAML if the file ends in .yaml or .yml",
-                                1,
-                                List.of(),
-                                FileCommands::export)
-                        .with(2, "export /app app.yaml"),
-                new Command(
-                                "import",
-                                "[-f] file [path]",
-                                "create the znodes of an exported file, at a path or where they were",
-                                1,
-                                List.of(Flag.of("f", "overwrite existing znodes")),
-                                FileImport::run)
-                        .with(2, "import app.yaml", "import app.yaml /copy"));
+                                FileCommands::export),
+                Command.named("import", "[-f] file [path]")
+                        .words(1, 2)
+                        .flag("f", "overwrite existing znodes")
+                        .examples("import app.yaml", "import app.yaml /copy")
+                        .does("create the znodes of an exported file, at a path or where they were", FileImport::run));
     }
 
     private static void export(Arguments arguments, ShellSession shell) throws InterruptedException {

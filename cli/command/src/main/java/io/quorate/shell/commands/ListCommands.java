@@ -9,7 +9,6 @@ import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.TimeText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeWalk;
@@ -25,34 +24,25 @@ final class ListCommands {
     private ListCommands() {}
 
     static List<Command> all() {
-        return List.of(new Command(
-                "ls",
-                "[-s] [-w] [-R] path",
-                "list the children of a znode",
-                1,
-                List.of(
-                        Flag.of("s", "show the stat too"),
-                        Flag.of("w", "leave a watch"),
-                        Flag.of("R", "all znodes below it, one path per line")),
-                ListCommands::ls));
+        return List.of(Command.named("ls", "[-s] [-w] [-R] path")
+                .words(1, Command.ANY)
+                .flag("s", "show the stat too")
+                .flag("w", "leave a watch")
+                .flag("R", "all znodes below it, one path per line")
+                .does("list the children of a znode", ListCommands::ls));
     }
 
     static List<Command> own() {
-        return List.of(new Command(
-                        "ls",
-                        "[-l] [-t|-S] [-r] [-R] [-s] [-w] [path...]",
-                        "list the children of znodes, one per line",
-                        0,
-                        List.of(
-                                Flag.of("l", "a table: children, bytes, time of the last change, owner, name"),
-                                Flag.of("t", "the last changed first"),
-                                Flag.of("S", "the largest first"),
-                                Flag.of("r", "in reverse order"),
-                                Flag.of("R", "all znodes below, one path per line"),
-                                Flag.of("s", "show the stat of the znode too"),
-                                Flag.of("w", "leave a watch")),
-                        ListCommands::ls)
-                .with(Command.ANY, "ls /app", "ls -l /app", "ls -lt /app"));
+        return List.of(Command.named("ls", "[-l] [-t|-S] [-r] [-R] [-s] [-w] [path...]")
+                .flag("l", "a table: children, bytes, time of the last change, owner, name")
+                .flag("t", "the last changed first")
+                .flag("S", "the largest first")
+                .flag("r", "in reverse order")
+                .flag("R", "all znodes below, one path per line")
+                .flag("s", "show the stat of the znode too")
+                .flag("w", "leave a watch")
+                .examples("ls /app", "ls -l /app", "ls -lt /app")
+                .does("list the children of znodes, one per line", ListCommands::ls));
     }
 
     private static void ls(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -37,14 +37,10 @@ final class OwnerCommand {
     private OwnerCommand() {}
 
     static List<Command> all() {
-        return List.of(new Command(
-                        "who",
-                        "path|session",
-                        "show which client owns an ephemeral znode or has a session",
-                        1,
-                        List.of(),
-                        OwnerCommand::run)
-                .with(1, "who /locks/lock-1", "who 0x100000a1b2c0000"));
+        return List.of(Command.named("who", "path|session")
+                .words(1)
+                .examples("who /locks/lock-1", "who 0x100000a1b2c0000")
+                .does("show which client owns an ephemeral znode or has a session", OwnerCommand::run));
     }
 
     private static void run(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -20,32 +20,22 @@ final class QuotaCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                                "setquota",
-                                "-n|-b|-N|-B val path",
-                                "limit the size of a subtree",
-                                1,
-                                KINDS,
-                                QuotaCommands::setQuota)
-                        .with(1, "setquota -N 1000 /app", "setquota -b 1000000 /app"),
-                new Command(
-                                "listquota",
-                                "path",
-                                "show the quota of a znode and its usage",
-                                1,
-                                List.of(),
-                                QuotaCommands::listQuota)
-                        .with(1, "listquota /app"),
-                new Command(
-                                "delquota",
-                                "[-n|-b|-N|-B] path",
-                                "remove a quota, or one of its limits",
-                                1,
-                                KINDS.stream()
-                                        .map(kind -> Flag.of(kind.name(), kind.meaning()))
-                                        .toList(),
-                                QuotaCommands::delQuota)
-                        .with(1, "delquota /app"));
+                Command.named("setquota", "-n|-b|-N|-B val path")
+                        .words(1)
+                        .flags(KINDS)
+                        .examples("setquota -N 1000 /app", "setquota -b 1000000 /app")
+                        .does("limit the size of a subtree", QuotaCommands::setQuota),
+                Command.named("listquota", "path")
+                        .words(1)
+                        .examples("listquota /app")
+                        .does("show the quota of a znode and its usage", QuotaCommands::listQuota),
+                Command.named("delquota", "[-n|-b|-N|-B] path")
+                        .words(1)
+                        .flags(KINDS.stream()
+                                .map(kind -> Flag.of(kind.name(), kind.meaning()))
+                                .toList())
+                        .examples("delquota /app")
+                        .does("remove a quota, or one of its limits", QuotaCommands::delQuota));
     }
 
     private static void setQuota(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -27,67 +27,56 @@ final class ReadCommands {
         Flag stat = Flag.of("s", "show the stat too");
         Flag watch = Flag.of("w", "leave a watch");
         return List.of(
-                new Command(
-                        "get",
-                        "[-s] [-w] [-b] [-x] path",
-                        "show the data of a znode",
-                        1,
-                        List.of(stat, watch, Flag.of("b", "as base64"), Flag.of("x", "as a hexadecimal dump")),
-                        ReadCommands::get),
-                new Command("stat", "[-w] path", "show the stat of a znode", 1, List.of(watch), ReadCommands::stat),
-                new Command(
-                                "getAllChildrenNumber",
-                                "path",
-                                "count all znodes below a znode",
-                                1,
-                                List.of(),
-                                ReadCommands::getAllChildrenNumber)
-                        .with(1, "getAllChildrenNumber /app"),
-                new Command(
-                                "getEphemerals",
-                                "path",
+                Command.named("get", "[-s] [-w] [-b] [-x] path")
+                        .words(1, Command.ANY)
+                        .flag(stat)
+                        .flag(watch)
+                        .flag("b", "as base64")
+                        .flag("x", "as a hexadecimal dump")
+                        .does("show the data of a znode", ReadCommands::get),
+                Command.named("stat", "[-w] path")
+                        .words(1, Command.ANY)
+                        .flag(watch)
+                        .does("show the stat of a znode", ReadCommands::stat),
+                Command.named("getAllChildrenNumber", "path")
+                        .words(1)
+                        .examples("getAllChildrenNumber /app")
+                        .does("count all znodes below a znode", ReadCommands::getAllChildrenNumber),
+                Command.named("getEphemerals", "path")
+                        .words(0, 1)
+                        .examples("getEphemerals", "getEphemerals /locks")
+                        .does(
                                 "list the ephemerals of this session, or only those below a path",
-                                0,
-                                List.of(),
-                                ReadCommands::getEphemerals)
-                        .with(1, "getEphemerals", "getEphemerals /locks"));
+                                ReadCommands::getEphemerals));
     }
 
     static List<Command> own() {
         Flag unpack = Flag.of("z", "unpack gzip and zlib data");
         return List.of(
-                new Command(
-                                "get",
-                                "[-s] [-R] [-b|-x|-j] [-z] [-w] path...",
-                                "show the data of znodes",
-                                1,
-                                List.of(
-                                        Flag.of("s", "show the stat too"),
-                                        Flag.of("R", "also of all znodes below them"),
-                                        Flag.of("b", "as base64"),
-                                        Flag.of("x", "as a hexadecimal dump"),
-                                        Flag.of("j", "format JSON data"),
-                                        unpack,
-                                        Flag.of("w", "leave a watch")),
-                                ReadCommands::get)
-                        .with(Command.ANY, "get /app/greeting", "get -s /app/greeting", "get -R /app"),
-                new Command(
-                                "cat",
-                                "[-z] path...",
+                Command.named("get", "[-s] [-R] [-b|-x|-j] [-z] [-w] path...")
+                        .words(1, Command.ANY)
+                        .flag("s", "show the stat too")
+                        .flag("R", "also of all znodes below them")
+                        .flag("b", "as base64")
+                        .flag("x", "as a hexadecimal dump")
+                        .flag("j", "format JSON data")
+                        .flag(unpack)
+                        .flag("w", "leave a watch")
+                        .examples("get /app/greeting", "get -s /app/greeting", "get -R /app")
+                        .does("show the data of znodes", ReadCommands::get),
+                Command.named("cat", "[-z] path...")
+                        .words(1, Command.ANY)
+                        .flag(unpack)
+                        .examples("cat /app/config > app.properties")
+                        .does(
                                 "write the data of znodes exactly as stored, one after another",
-                                1,
-                                List.of(unpack),
                                 (arguments, shell) ->
-                                        Failures.forEachPath(arguments, 0, shell, path -> cat(path, arguments, shell)))
-                        .with(Command.ANY, "cat /app/config > app.properties"),
-                new Command(
-                                "stat",
-                                "[-w] path...",
-                                "show type, size, versions and times of znodes",
-                                1,
-                                List.of(Flag.of("w", "leave a watch")),
-                                ReadCommands::stat)
-                        .with(Command.ANY, "stat /app"));
+                                        Failures.forEachPath(arguments, 0, shell, path -> cat(path, arguments, shell))),
+                Command.named("stat", "[-w] path...")
+                        .words(1, Command.ANY)
+                        .flag("w", "leave a watch")
+                        .examples("stat /app")
+                        .does("show type, size, versions and times of znodes", ReadCommands::stat));
     }
 
     private static void get(Arguments arguments, ShellSession shell) throws InterruptedException {

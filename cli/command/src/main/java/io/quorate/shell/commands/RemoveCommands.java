@@ -9,7 +9,6 @@ import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.MultiPipeline;
 import io.quorate.subtree.Omissions;
@@ -25,52 +24,38 @@ final class RemoveCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                        "delete",
-                        "[-v version] path",
-                        "delete a znode",
-                        1,
-                        List.of(WriteCommands.VERSION),
-                        RemoveCommands::remove),
-                new Command(
-                        "deleteall",
-                        "path [-b batch size]",
-                        "delete a znode and all below it",
-                        1,
-                        List.of(new Flag("b", "size", "znodes per request (1000); 0: one by one")),
-                        RemoveCommands::deleteAllForZkCli));
+                Command.named("delete", "[-v version] path")
+                        .words(1, Command.ANY)
+                        .flag(WriteCommands.VERSION)
+                        .does("delete a znode", RemoveCommands::remove),
+                Command.named("deleteall", "path [-b batch size]")
+                        .words(1, Command.ANY)
+                        .flag("b", "size", "znodes per request (1000); 0: one by one")
+                        .does("delete a znode and all below it", RemoveCommands::deleteAllForZkCli));
     }
 
     static List<Command> own() {
         return List.of(
-                new Command(
-                                "rm",
-                                "[-r] [-f] [-v version] path...",
-                                "delete znodes; with -r also all below them",
-                                1,
-                                List.of(
-                                        Flag.of("r", "recursive; at a terminal it asks first"),
-                                        Flag.of("f", "do not ask, and ignore missing znodes"),
-                                        WriteCommands.VERSION),
-                                RemoveCommands::remove)
-                        .with(Command.ANY, "rm /app/a /app/b", "rm -r /app"),
-                new Command(
-                                "delete",
-                                "[-v version] path...",
-                                "delete znodes without children",
-                                1,
-                                List.of(WriteCommands.VERSION),
-                                RemoveCommands::remove)
-                        .with(Command.ANY, "delete /app/a /app/b"),
-                new Command(
-                                "deleteall",
-                                "[-b batch size] path...",
+                Command.named("rm", "[-r] [-f] [-v version] path...")
+                        .words(1, Command.ANY)
+                        .flag("r", "recursive; at a terminal it asks first")
+                        .flag("f", "do not ask, and ignore missing znodes")
+                        .flag(WriteCommands.VERSION)
+                        .examples("rm /app/a /app/b", "rm -r /app")
+                        .does("delete znodes; with -r also all below them", RemoveCommands::remove),
+                Command.named("delete", "[-v version] path...")
+                        .words(1, Command.ANY)
+                        .flag(WriteCommands.VERSION)
+                        .examples("delete /app/a /app/b")
+                        .does("delete znodes without children", RemoveCommands::remove),
+                Command.named("deleteall", "[-b batch size] path...")
+                        .words(1, Command.ANY)
+                        .flag("b", "size", "znodes per request (1000)")
+                        .examples("deleteall /app")
+                        .does(
                                 "delete znodes and all below them, without a question",
-                                1,
-                                List.of(new Flag("b", "size", "znodes per request (1000)")),
                                 (arguments, shell) -> Failures.forEachPath(
-                                        arguments, 0, shell, path -> removeAll(path, batch(arguments, shell), shell)))
-                        .with(Command.ANY, "deleteall /app"));
+                                        arguments, 0, shell, path -> removeAll(path, batch(arguments, shell), shell))));
     }
 
     private static int batch(Arguments arguments, ShellSession shell) {

@@ -15,26 +15,23 @@ public final class SessionCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                                "connect",
-                                "host:port",
-                                "open a new session, with another server or the same",
-                                0,
-                                List.of(),
-                                SessionCommands::connect)
-                        .with(1, "connect", "connect zk2.example.com:2181"),
-                new Command("close", "", "end the session", 0, List.of(), (ignored, shell) -> shell.disconnect())
-                        .with(0),
-                new Command("quit", "", "end the session and leave", 0, List.of(), (ignored, shell) -> shell.quit())
-                        .with(0),
-                new Command("exit", "", "the same as quit", 0, List.of(), (ignored, shell) -> shell.quit()).with(0),
-                new Command("history", "", "show the last commands", 0, List.of(), SessionCommands::history).with(0),
-                new Command("redo", "cmdno", "repeat a command of the history", 1, List.of(), SessionCommands::redo)
-                        .with(1, "redo 3"),
-                new Command("help", "[command]", "explain all commands, or one", 0, List.of(), SessionCommands::help)
-                        .with(1, "help get"),
-                new Command("version", "", "show the version of this shell", 0, List.of(), SessionCommands::version)
-                        .with(0));
+                Command.named("connect", "host:port")
+                        .words(0, 1)
+                        .examples("connect", "connect zk2.example.com:2181")
+                        .does("open a new session, with another server or the same", SessionCommands::connect),
+                Command.named("close", "").words(0).does("end the session", (ignored, shell) -> shell.disconnect()),
+                Command.named("quit", "").words(0).does("end the session and leave", (ignored, shell) -> shell.quit()),
+                Command.named("exit", "").words(0).does("the same as quit", (ignored, shell) -> shell.quit()),
+                Command.named("history", "").words(0).does("show the last commands", SessionCommands::history),
+                Command.named("redo", "cmdno")
+                        .words(1)
+                        .examples("redo 3")
+                        .does("repeat a command of the history", SessionCommands::redo),
+                Command.named("help", "[command]")
+                        .words(0, 1)
+                        .examples("help get")
+                        .does("explain all commands, or one", SessionCommands::help),
+                Command.named("version", "").words(0).does("show the version of this shell", SessionCommands::version));
     }
 
     private static void connect(Arguments arguments, ShellSession shell) throws InterruptedException {

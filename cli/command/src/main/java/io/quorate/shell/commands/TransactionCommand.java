@@ -35,18 +35,14 @@ final class TransactionCommand {
     private TransactionCommand() {}
 
     private static Command operation(String name, String syntax, int required, int most, List<Flag> flags) {
-        return new Command(name, syntax, "", required, flags, (arguments, shell) -> {}).with(most);
+        return Command.named(name, syntax).words(required, most).flags(flags).does("", (arguments, shell) -> {});
     }
 
     static List<Command> all() {
-        return List.of(new Command(
-                        "txn",
-                        "[-f file] [operation...]",
-                        "change several znodes together or not at all: create, set, rm, check",
-                        0,
-                        List.of(new Flag("f", "file", "one operation per line; - is standard input")),
-                        TransactionCommand::run)
-                .with(Command.ANY, "txn 'check -v 3 /app/lock' 'set /app/greeting hello' 'rm /app/old'"));
+        return List.of(Command.named("txn", "[-f file] [operation...]")
+                .flag("f", "file", "one operation per line; - is standard input")
+                .examples("txn 'check -v 3 /app/lock' 'set /app/greeting hello' 'rm /app/old'")
+                .does("change several znodes together or not at all: create, set, rm, check", TransactionCommand::run));
     }
 
     private static void run(Arguments arguments, ShellSession shell) throws InterruptedException {

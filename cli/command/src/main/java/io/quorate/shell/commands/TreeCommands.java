@@ -27,38 +27,31 @@ final class TreeCommands {
         Flag ignoreCase = Flag.of("i", "ignore case");
         Flag regex = Flag.of("E", "it is a regular expression");
         return List.of(
-                new Command(
-                                "tree",
-                                "[-d depth] path",
-                                "draw a subtree",
-                                1,
-                                List.of(new Flag("d", "depth", "number of levels")),
-                                TreeCommands::tree)
-                        .with(1, "tree -d 2 /app"),
-                new Command(
-                                "du",
-                                "path",
+                Command.named("tree", "[-d depth] path")
+                        .words(1)
+                        .flag("d", "depth", "number of levels")
+                        .examples("tree -d 2 /app")
+                        .does("draw a subtree", TreeCommands::tree),
+                Command.named("du", "path")
+                        .words(1)
+                        .examples("du /")
+                        .does(
                                 "show the number of znodes and bytes below each child, the largest first",
-                                1,
-                                List.of(),
-                                TreeCommands::du)
-                        .with(1, "du /"),
-                new Command(
-                                "find",
-                                "[-i] [-E] path name",
-                                "list the znodes below a path by name; * and ? are wildcards",
-                                2,
-                                List.of(ignoreCase, regex),
-                                TreeCommands::find)
-                        .with(2, "find / 'lock-*'", "find -E / 'host-[0-9]+'"),
-                new Command(
-                                "grep",
-                                "[-i] [-E] text path",
+                                TreeCommands::du),
+                Command.named("find", "[-i] [-E] path name")
+                        .words(2)
+                        .flag(ignoreCase)
+                        .flag(regex)
+                        .examples("find / 'lock-*'", "find -E / 'host-[0-9]+'")
+                        .does("list the znodes below a path by name; * and ? are wildcards", TreeCommands::find),
+                Command.named("grep", "[-i] [-E] text path")
+                        .words(2)
+                        .flag(ignoreCase)
+                        .flag(regex)
+                        .examples("grep -i timeout /app")
+                        .does(
                                 "list the znodes whose data contain a text, with the matching lines",
-                                2,
-                                List.of(ignoreCase, regex),
-                                TreeCommands::grep)
-                        .with(2, "grep -i timeout /app"));
+                                TreeCommands::grep));
     }
 
     private static void tree(Arguments arguments, ShellSession shell) throws InterruptedException {

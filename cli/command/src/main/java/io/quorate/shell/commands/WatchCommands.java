@@ -8,7 +8,6 @@ import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -30,45 +29,33 @@ final class WatchCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
+                Command.named(
                                 "addWatch",
                                 "[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - default is"
-                                        + " PERSISTENT_RECURSIVE",
-                                "set a persistent watch",
-                                1,
-                                List.of(new Flag("m", "mode", "PERSISTENT or PERSISTENT_RECURSIVE")),
-                                WatchCommands::addWatch)
-                        .with(1, "addWatch /app"),
-                new Command(
-                                "watch",
-                                "[-n count] path",
-                                "print changes of a subtree as they happen, until Ctrl-C",
-                                1,
-                                List.of(new Flag("n", "count", "stop after this number of changes")),
-                                WatchCommands::watch)
-                        .with(1, "watch /app", "watch -n 1 /app/ready"),
-                new Command(
-                                "removewatches",
-                                "path [-c|-d|-a] [-l]",
-                                "remove watches",
-                                1,
-                                List.of(
-                                        Flag.of("c", "of the children"),
-                                        Flag.of("d", "of the data"),
-                                        Flag.of("p", "persistent ones"),
-                                        Flag.of("r", "persistent recursive ones"),
-                                        Flag.of("a", "all (default)"),
-                                        Flag.of("l", "remove them locally even without a connection")),
-                                WatchCommands::removeWatches)
-                        .with(1, "removewatches /app"),
-                new Command(
-                                "printwatches",
-                                "on|off",
-                                "turn the output of events on or off",
-                                0,
-                                List.of(),
-                                WatchCommands::printWatches)
-                        .with(1, "printwatches off"));
+                                        + " PERSISTENT_RECURSIVE")
+                        .words(1)
+                        .flag("m", "mode", "PERSISTENT or PERSISTENT_RECURSIVE")
+                        .examples("addWatch /app")
+                        .does("set a persistent watch", WatchCommands::addWatch),
+                Command.named("watch", "[-n count] path")
+                        .words(1)
+                        .flag("n", "count", "stop after this number of changes")
+                        .examples("watch /app", "watch -n 1 /app/ready")
+                        .does("print changes of a subtree as they happen, until Ctrl-C", WatchCommands::watch),
+                Command.named("removewatches", "path [-c|-d|-a] [-l]")
+                        .words(1)
+                        .flag("c", "of the children")
+                        .flag("d", "of the data")
+                        .flag("p", "persistent ones")
+                        .flag("r", "persistent recursive ones")
+                        .flag("a", "all (default)")
+                        .flag("l", "remove them locally even without a connection")
+                        .examples("removewatches /app")
+                        .does("remove watches", WatchCommands::removeWatches),
+                Command.named("printwatches", "on|off")
+                        .words(0, 1)
+                        .examples("printwatches off")
+                        .does("turn the output of events on or off", WatchCommands::printWatches));
     }
 
     private static void addWatch(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -29,85 +29,68 @@ final class WriteCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command(
-                        "create",
-                        "[-s] [-e] [-c] [-t ttl] path [data] [acl]",
-                        "create a znode",
-                        1,
-                        List.of(
-                                Flag.of("s", "sequential: append a number to its name"),
-                                Flag.of("e", "ephemeral: deleted when this session ends"),
-                                Flag.of("c", "container: deleted after its last child"),
-                                new Flag("t", "ttl", "deleted if it does not change for this many milliseconds")),
-                        WriteCommands::create),
-                new Command(
-                        "set",
-                        "path data [-s] [-v version] [-b]",
-                        "change the data of a znode",
-                        2,
-                        List.of(Flag.of("s", "show the new stat"), VERSION, Flag.of("b", "the data are base64")),
-                        (arguments, shell) -> set("set", arguments, false, shell)));
+                Command.named("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]")
+                        .words(1, Command.ANY)
+                        .flag("s", "sequential: append a number to its name")
+                        .flag("e", "ephemeral: deleted when this session ends")
+                        .flag("c", "container: deleted after its last child")
+                        .flag("t", "ttl", "deleted if it does not change for this many milliseconds")
+                        .does("create a znode", WriteCommands::create),
+                Command.named("set", "path data [-s] [-v version] [-b]")
+                        .words(2, Command.ANY)
+                        .flag("s", "show the new stat")
+                        .flag(VERSION)
+                        .flag("b", "the data are base64")
+                        .does("change the data of a znode", (arguments, shell) -> set("set", arguments, false, shell)));
     }
 
     static List<Command> own() {
         Flag stat = Flag.of("s", "show the new stat");
         return List.of(
-                new Command(
-                                "create",
-                                "[-p] [-e] [-s] [-c] [-t ttl] [-f file] [-b] path [data] [acl]",
-                                "create a znode",
-                                1,
-                                List.of(
-                                        Flag.of("p", "create missing parents too, open to everybody"),
-                                        Flag.of("e", "ephemeral: deleted when this session ends"),
-                                        Flag.of("s", "sequential: append a number to its name"),
-                                        Flag.of("c", "container: deleted after its last child"),
-                                        new Flag(
-                                                "t",
-                                                "ttl",
-                                                "deleted if it does not change for this time: 500, 30s, 5m"),
-                                        DataArgument.FILE,
-                                        DataArgument.BASE64),
-                                WriteCommands::create)
-                        .with(
-                                Command.ANY,
+                Command.named("create", "[-p] [-e] [-s] [-c] [-t ttl] [-f file] [-b] path [data] [acl]")
+                        .words(1, Command.ANY)
+                        .flag("p", "create missing parents too, open to everybody")
+                        .flag("e", "ephemeral: deleted when this session ends")
+                        .flag("s", "sequential: append a number to its name")
+                        .flag("c", "container: deleted after its last child")
+                        .flag("t", "ttl", "deleted if it does not change for this time: 500, 30s, 5m")
+                        .flag(DataArgument.FILE)
+                        .flag(DataArgument.BASE64)
+                        .examples(
                                 "create /app/greeting 'good morning'",
                                 "create -p /app/jobs/1",
-                                "create -f app.properties /app/config"),
-                new Command(
-                                "touch",
-                                "path...",
+                                "create -f app.properties /app/config")
+                        .does("create a znode", WriteCommands::create),
+                Command.named("touch", "path...")
+                        .words(1, Command.ANY)
+                        .examples("touch /app/reload")
+                        .does(
                                 "create empty znodes; write existing ones unchanged, which fires their watches",
-                                1,
-                                List.of(),
                                 (arguments, shell) ->
-                                        Failures.forEachPath(arguments, 0, shell, path -> touch(path, shell)))
-                        .with(Command.ANY, "touch /app/reload"),
-                new Command(
-                                "set",
-                                "[-p] [-v version] [-f file] [-b] [-s] path [data]",
-                                "change the data of a znode",
-                                1,
-                                List.of(
-                                        Flag.of("p", "create the znode and its parents if they are missing"),
-                                        VERSION,
-                                        DataArgument.FILE,
-                                        DataArgument.BASE64,
-                                        stat),
-                                (arguments, shell) -> set("set", arguments, arguments.has("p"), shell))
-                        .with(
-                                Command.ANY,
+                                        Failures.forEachPath(arguments, 0, shell, path -> touch(path, shell))),
+                Command.named("set", "[-p] [-v version] [-f file] [-b] [-s] path [data]")
+                        .words(1, Command.ANY)
+                        .flag("p", "create the znode and its parents if they are missing")
+                        .flag(VERSION)
+                        .flag(DataArgument.FILE)
+                        .flag(DataArgument.BASE64)
+                        .flag(stat)
+                        .examples(
                                 "set /app/greeting 'good morning'",
                                 "set -v 3 /app/greeting hello",
-                                "set -f app.properties /app/config"),
-                new Command(
-                                "put",
-                                "[-f file] [-b] [-s] path [data]",
+                                "set -f app.properties /app/config")
+                        .does(
+                                "change the data of a znode",
+                                (arguments, shell) -> set("set", arguments, arguments.has("p"), shell)),
+                Command.named("put", "[-f file] [-b] [-s] path [data]")
+                        .words(1, Command.ANY)
+                        .flag(DataArgument.FILE)
+                        .flag(DataArgument.BASE64)
+                        .flag(stat)
+                        .examples("put /app/greeting hello")
+                        .does(
                                 "change the data of a znode, or create it with its parents: set -p",
-                                1,
-                                List.of(DataArgument.FILE, DataArgument.BASE64, stat),
-                                (arguments, shell) -> set("put", arguments, true, shell))
-                        .with(Command.ANY, "put /app/greeting hello"));
+                                (arguments, shell) -> set("put", arguments, true, shell)));
     }
 
     private static void create(Arguments arguments, ShellSession shell) throws InterruptedException {

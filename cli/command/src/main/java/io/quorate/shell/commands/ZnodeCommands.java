@@ -13,13 +13,14 @@ final class ZnodeCommands {
 
     static List<Command> all() {
         return List.of(
-                new Command("cd", "[path]", "change the current znode", 0, List.of(), ZnodeCommands::changeZnode)
-                        .with(1, "cd /app", "cd ..", "cd"),
-                new Command("pwd", "", "show the current znode", 0, List.of(), (ignored, shell) -> {
-                            String path = String.valueOf(shell.currentZnode());
-                            new Output(shell).result(path, json -> json.text("path", path));
-                        })
-                        .with(0));
+                Command.named("cd", "[path]")
+                        .words(0, 1)
+                        .examples("cd /app", "cd ..", "cd")
+                        .does("change the current znode", ZnodeCommands::changeZnode),
+                Command.named("pwd", "").words(0).does("show the current znode", (ignored, shell) -> {
+                    String path = String.valueOf(shell.currentZnode());
+                    new Output(shell).result(path, json -> json.text("path", path));
+                }));
     }
 
     private static void changeZnode(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.quorate.shell.session;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// One command of the shell.
@@ -29,17 +30,63 @@ public record Command(
         examples = List.copyOf(examples);
     }
 
-    public Command(String name, String syntax, String meaning, int required, List<Flag> flags, Action action) {
-        this(name, syntax, meaning, required, ANY, flags, List.of(), action);
-    }
-
-    /// The same with a largest number of words and examples.
-    public Command with(int mostWords, String... lines) {
-        return new Command(name, syntax, meaning, required, mostWords, flags, List.of(lines), action);
+    public static Builder named(String name, String syntax) {
+        return new Builder(name, syntax);
     }
 
     /// Name and syntax on one line.
     public String usage() {
         return name + " " + syntax;
+    }
+
+    /// By default, a command has no flags and takes any number of words.
+    public static final class Builder {
+        private final String name;
+        private final String syntax;
+        private final List<Flag> flags = new ArrayList<>();
+        private List<String> examples = List.of();
+        private int required;
+        private int maxWords = ANY;
+
+        private Builder(String name, String syntax) {
+            this.name = name;
+            this.syntax = syntax;
+        }
+
+        public Builder words(int count) {
+            return words(count, count);
+        }
+
+        public Builder words(int min, int max) {
+            required = min;
+            maxWords = max;
+            return this;
+        }
+
+        public Builder flag(String letter, String meaning) {
+            return flag(letter, "", meaning);
+        }
+
+        public Builder flag(String letter, String value, String meaning) {
+            return flag(new Flag(letter, value, meaning));
+        }
+
+        public Builder flag(Flag flag) {
+            return flags(List.of(flag));
+        }
+
+        public Builder flags(List<Flag> more) {
+            flags.addAll(more);
+            return this;
+        }
+
+        public Builder examples(String... lines) {
+            examples = List.of(lines);
+            return this;
+        }
+
+        public Command does(String meaning, Action action) {
+            return new Command(name, syntax, meaning, required, maxWords, flags, examples, action);
+        }
     }
 }

@@ -22,14 +22,12 @@ import io.quorate.simulation.world.FaultInjector;
 import io.quorate.simulation.world.Fingerprint;
 import io.quorate.simulation.world.Machine;
 import io.quorate.simulation.world.RandomStreams;
-import io.quorate.simulation.world.SimulationListener;
 import io.quorate.simulation.world.Trace;
 import io.quorate.simulation.world.World;
-import io.quorate.simulation.zookeeper.ModelFactory;
+import io.quorate.simulation.zookeeper.ModelDisk;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -56,7 +54,7 @@ public final class CheckedWorld {
     private final EnsembleSettings setting;
     private final Fingerprint fingerprint = new Fingerprint();
     private final Trace trace;
-    private final CompositeListener listeners;
+    private final CompositeListener listeners = new CompositeListener();
     private final World world;
     private final FaultInjector faults;
     private final ZabChecker zabChecker;
@@ -65,17 +63,15 @@ public final class CheckedWorld {
 
     public CheckedWorld(EnsembleSettings setting, RandomStreams randomStreams) {
         this.setting = setting;
-        List<SimulationListener> all = new ArrayList<>();
-        listeners = new CompositeListener(all);
-        world = new World(setting, randomStreams, listeners, new ModelFactory());
+
+        world = new World(setting, randomStreams, listeners, ModelDisk::at);
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         // The trace and the fingerprint come first, so that they record a step before a checker throws.
-        all.add(trace);
-        all.add(fingerprint);
+        listeners.add(trace, fingerprint);
         zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
-        all.add(setting.others().areFaulty() ? new FaultyPeersChecker(world.counters()) : zabChecker);
-        all.add(new SessionEndCounter(world.counters()));
+        listeners.add(setting.others().areFaulty() ? new FaultyPeersChecker(world.counters()) : zabChecker);
+        listeners.add(new SessionEndCounter(world.counters()));
         Reference reference = reference(world.config(), setting);
         if (reference.hasLocalSessions()) {
             zabChecker.expectLocalSessions();
@@ -86,7 +82,7 @@ public final class CheckedWorld {
                 server -> world.machine(server.id()).reload(),
                 setting.tickMillis());
         if (!setting.others().areFaulty()) {
-            all.add(states);
+            listeners.add(states);
         }
         historyChecker = HistoryChecker.live(reference, setting.linearizableReads(), states::at);
         zabChecker.onCompleted(reference::configured);
@@ -156,7 +152,7 @@ public final class CheckedWorld {
     /// @param clients send final requests after the recovery
     /// @throws InvariantViolation if the ensemble does not recover, or a final check fails
     public void endFaultsAndRecover(Clients clients) {
-        listeners.faultsEnded();
+
         faults.endAllFaults();
         clients.reconnectQuickly();
         transfersMillis = transfersMillis();

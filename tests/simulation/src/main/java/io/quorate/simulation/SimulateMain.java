@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -135,11 +135,7 @@ public final class SimulateMain implements Callable<Integer> {
             int from = Integer.parseInt(ends[0]);
             int to = Integer.parseInt(ends[ends.length - 1]);
             if (ends.length <= 2 && from >= 1 && from <= to && to <= 7) {
-                List<Integer> sizes = new ArrayList<>();
-                for (int size = from; size <= to; size++) {
-                    sizes.add(size);
-                }
-                return sizes;
+                return IntStream.rangeClosed(from, to).boxed().toList();
             }
         } catch (NumberFormatException _) {
             // Reported below.

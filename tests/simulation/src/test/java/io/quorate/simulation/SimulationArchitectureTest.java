@@ -80,9 +80,8 @@ class SimulationArchitectureTest {
 
     private static void assertImportsOnly(String name, String... mayImport) {
         String own = "io.quorate.simulation." + name + "..";
-        String[] allowed = Stream.of(mayImport)
-                .map(assertImportsOnly -> "io.quorate." + assertImportsOnly + "..")
-                .toArray(String[]::new);
+        String[] allowed =
+                Stream.of(mayImport).map(other -> "io.quorate." + other + "..").toArray(String[]::new);
         noClasses()
                 .that()
                 .resideInAPackage(own)

@@ -48,11 +48,6 @@ final class ConfigChainChecker {
         return activations.getLast().voters();
     }
 
-    /// The number of activated reconfigurations.
-    int length() {
-        return activations.size() - 1;
-    }
-
     // ---- proposals
 
     /// Called when a leader proposes a txn.

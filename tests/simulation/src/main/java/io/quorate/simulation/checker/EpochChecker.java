@@ -9,7 +9,6 @@ import io.quorate.protocol.peer.Vote;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Tracks the leader and the initial history of each epoch, and the epochs that each server has accepted.
 /// I-ONE-LEADER, I-EPOCH-PROMISE, I-EPOCH-FENCE, I-INITIAL-HISTORY, I-EPOCH-HISTORY, and I-NO-APPLY-AHEAD for
@@ -277,11 +276,5 @@ final class EpochChecker {
                     zxid,
                     history);
         }
-    }
-
-    /// The established leader of `epoch`; null if there was none.
-    @Nullable
-    ServerId leaderOf(long epoch) {
-        return established.get(epoch);
     }
 }

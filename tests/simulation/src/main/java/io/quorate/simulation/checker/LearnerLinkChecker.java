@@ -58,10 +58,6 @@ final class LearnerLinkChecker {
         return link.equals(other);
     }
 
-    ServerId leader() {
-        return leader;
-    }
-
     /// The epoch in LEADERINFO; -1 before that message.
     long epoch() {
         return epoch;

@@ -2,7 +2,6 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
@@ -63,17 +62,14 @@ final class PingChecker implements SimulationListener {
     }
 
     private void checkPingReply(ServerView server, LinkId link, List<Effect> effects) {
-        boolean follows = follows(roles.before(server.id())) && follows(roles.now(server.id()));
+        boolean follows = roles.before(server.id()).isFollowing()
+                && roles.now(server.id()).isFollowing();
         boolean answered = effects.stream()
                 .anyMatch(effect -> effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing _));
         if (follows && link.equals(leaderLinks.get(server.id())) && !answered) {
             throw new InvariantViolation(
                     "I-SESSION-EXPIRY", "server %s does not reply to a ping of its leader", server.id());
         }
-    }
-
-    private static boolean follows(RoleTracker.Role role) {
-        return role.broadcasting() && role.state() == ServerState.FOLLOWING;
     }
 
     private void checkLeaderPings(ServerView server, Event event, List<Effect> effects) {

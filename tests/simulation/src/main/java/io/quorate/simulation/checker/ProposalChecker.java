@@ -82,7 +82,7 @@ final class ProposalChecker {
         if (!zxid.follows(after.zxid())) {
             throw new InvariantViolation("I-LOG-CONTIGUOUS", "leader %s proposes %s after %s", leader, txn, after);
         }
-        TxnHistory txnHistory = after.append(txn, leader.id(), leader.nowNanos());
+        TxnHistory txnHistory = after.append(txn, leader.nowNanos());
         txnHistories.put(zxid, txnHistory);
         last.put(zxid.epoch(), zxid);
         return txnHistory;

@@ -58,9 +58,4 @@ final class QuorumRule {
         Member member = config.members().get(server);
         return member != null && member.votes();
     }
-
-    /// Whether there is only one voter.
-    boolean hasSingleVoter() {
-        return count == 1;
-    }
 }

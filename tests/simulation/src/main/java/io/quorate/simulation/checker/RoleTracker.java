@@ -11,22 +11,21 @@ import io.quorate.simulation.world.SimulationListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Tracks each server's role before and after the current step. Reads a server's status only after a state
 /// change.
 final class RoleTracker implements SimulationListener {
     private static final String BROADCAST = "broadcast";
 
-    /// @param leader null if there is no leader
-    record Role(
-            ServerState state,
-            boolean broadcasting,
-            @Nullable ServerId leader) {
-        static final Role NONE = new Role(ServerState.LOOKING, false, null);
+    record Role(ServerState state, boolean broadcasting) {
+        static final Role NONE = new Role(ServerState.LOOKING, false);
 
         boolean isLeading() {
             return broadcasting && state == ServerState.LEADING;
+        }
+
+        boolean isFollowing() {
+            return broadcasting && state == ServerState.FOLLOWING;
         }
     }
 
@@ -52,7 +51,7 @@ final class RoleTracker implements SimulationListener {
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateChanged) {
                 Status status = server.status();
-                now.put(server.id(), new Role(status.state(), status.phase().equals(BROADCAST), status.leader()));
+                now.put(server.id(), new Role(status.state(), status.phase().equals(BROADCAST)));
                 return;
             }
         }

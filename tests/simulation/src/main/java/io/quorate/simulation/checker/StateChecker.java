@@ -3,13 +3,10 @@ package io.quorate.simulation.checker;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.replica.Effect;
-import io.quorate.replica.Event;
-import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.world.CompositeListener;
 import io.quorate.simulation.world.ServerView;
-import io.quorate.simulation.world.SimulationListener;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// sequence numbers and versions.
 ///
 /// The caller must pass each committed txn, in order, before any step in which a server applies it.
-public final class StateChecker implements SimulationListener {
+public final class StateChecker extends CompositeListener {
     private final RoleTracker roles = new RoleTracker();
     private final RequestTracker requests = new RequestTracker();
     private final VersionChecker versions = new VersionChecker();
@@ -28,7 +25,6 @@ public final class StateChecker implements SimulationListener {
     private final RemovalChecker removals = new RemovalChecker();
     private final ExpiryChecker expiry;
     private final ReplayChecker replays;
-    private final List<SimulationListener> listeners;
 
     /// @param reference this checker applies committed txns to it; others may read it
     /// @param random a dedicated random stream
@@ -43,8 +39,7 @@ public final class StateChecker implements SimulationListener {
         TreeChecker trees = new TreeChecker(states, roles);
         SnapshotChecker snapshots = new SnapshotChecker(states, roles, trees, reload);
         // The order matters: listeners before `conversations` see the connections as they were before the step.
-        listeners = List.of(
-                roles, states, requests, pings, reports, expiry, conversations, sessions, trees, snapshots, replays);
+        add(roles, states, requests, pings, reports, expiry, conversations, sessions, trees, snapshots, replays);
     }
 
     private void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
@@ -73,45 +68,5 @@ public final class StateChecker implements SimulationListener {
     /// How many sample snapshots have been loaded and replayed.
     public long snapshotsReplayed() {
         return replays.replayCount();
-    }
-
-    @Override
-    public void started(ServerView server, Recovered recovered) {
-        listeners.forEach(witness -> witness.started(server, recovered));
-    }
-
-    @Override
-    public void stopped(ServerView server, String why, boolean powerLost) {
-        listeners.forEach(witness -> witness.stopped(server, why, powerLost));
-    }
-
-    @Override
-    public void damaged(ServerView server, String what) {
-        listeners.forEach(witness -> witness.damaged(server, what));
-    }
-
-    @Override
-    public void stepped(ServerView server, Event event, List<Effect> effects) {
-        listeners.forEach(witness -> witness.stepped(server, event, effects));
-    }
-
-    @Override
-    public void stored(ServerView server, Event answer) {
-        listeners.forEach(witness -> witness.stored(server, answer));
-    }
-
-    @Override
-    public void filesChanged(ServerView server, Zxid newestSnapshot) {
-        listeners.forEach(witness -> witness.filesChanged(server, newestSnapshot));
-    }
-
-    @Override
-    public void faultsEnded() {
-        listeners.forEach(SimulationListener::faultsEnded);
-    }
-
-    @Override
-    public void ended(Iterable<? extends ServerView> servers) {
-        listeners.forEach(witness -> witness.ended(servers));
     }
 }

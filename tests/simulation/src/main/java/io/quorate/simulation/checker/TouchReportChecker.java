@@ -3,7 +3,6 @@ package io.quorate.simulation.checker;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -43,7 +42,7 @@ final class TouchReportChecker implements SimulationListener {
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerId id = server.id();
         Set<SessionId> sessions = activeSessions.computeIfAbsent(id, _ -> new LinkedHashSet<>());
-        boolean following = roles.before(id).broadcasting() && roles.before(id).state() == ServerState.FOLLOWING;
+        boolean following = roles.before(id).isFollowing();
         if (event instanceof Event.ClientRequest(ConnectionId connection, int _, var _) && following) {
             SessionId session = sessionOn(id, connection);
             if (session != null && !isLocal.test(session)) {

@@ -16,7 +16,6 @@ final class TrackedServer {
     private final ConfigFileChecker configFiles;
 
     private boolean appliesAhead;
-    private boolean up;
     private String downReason = "it was never started";
     private @Nullable TxnHistory lost;
 
@@ -66,21 +65,11 @@ final class TrackedServer {
         return appliesAhead;
     }
 
-    boolean isUp() {
-        return up;
-    }
-
     String downReason() {
         return downReason;
     }
 
-    void started(TxnHistory recovered) {
-        up = true;
-        applied = recovered;
-    }
-
     void stopped(String why) {
-        up = false;
         downReason = why;
         changed(ServerState.LOOKING, "down");
         linkChecker = null;

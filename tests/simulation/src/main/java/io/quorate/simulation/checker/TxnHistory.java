@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class TxnHistory {
     private final @Nullable TxnHistory previous;
     private final @Nullable LoggedTxn txn;
-    private final @Nullable ServerId leader;
     private final Zxid zxid;
     private final int length;
     private final long digest;
@@ -25,15 +24,10 @@ final class TxnHistory {
     private boolean exposed;
 
     private TxnHistory(
-            @Nullable TxnHistory previous,
-            @Nullable LoggedTxn txn,
-            @Nullable ServerId leader,
-            Zxid zxid,
-            long digest,
-            long proposedAtNanos) {
+            @Nullable TxnHistory previous, @Nullable LoggedTxn txn, Zxid zxid, long digest, long proposedAtNanos) {
+
         this.previous = previous;
         this.txn = txn;
-        this.leader = leader;
         this.zxid = zxid;
         this.length = previous == null ? 0 : previous.length + 1;
         this.digest = digest;
@@ -42,8 +36,8 @@ final class TxnHistory {
 
     /// The empty history.
     static TxnHistory empty() {
-        TxnHistory beginning = new TxnHistory(
-                null, null, null, Zxid.ZERO, Tree.initial().digest().treeDigest(), 0);
+        TxnHistory beginning =
+                new TxnHistory(null, null, Zxid.ZERO, Tree.initial().digest().treeDigest(), 0);
         beginning.committed = true;
         beginning.exposed = true;
         return beginning;
@@ -52,9 +46,9 @@ final class TxnHistory {
     /// This history, extended by one txn.
     ///
     /// @param atNanos the time on the leader's clock
-    TxnHistory append(LoggedTxn next, ServerId by, long atNanos) {
+    TxnHistory append(LoggedTxn next, long atNanos) {
         long after = next.digest() == null ? digest : next.digest().treeDigest();
-        return new TxnHistory(this, next, by, next.zxid(), after, atNanos);
+        return new TxnHistory(this, next, next.zxid(), after, atNanos);
     }
 
     /// @throws Invariant.Broken for the empty history
@@ -93,10 +87,6 @@ final class TxnHistory {
 
     long proposedAtNanos() {
         return proposedAtNanos;
-    }
-
-    boolean isOf(ServerId server) {
-        return server.equals(leader);
     }
 
     /// Whether `other` is a prefix of this history, or equal to it.

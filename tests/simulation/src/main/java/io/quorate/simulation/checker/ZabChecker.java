@@ -89,11 +89,6 @@ public final class ZabChecker implements SimulationListener {
         return txnHistory != null && txnHistory.isCommitted();
     }
 
-    /// The number of activated reconfigurations.
-    public int configurationCount() {
-        return chain.length();
-    }
-
     /// How many epochs have been established.
     public int epochCount() {
         return epochs.establishedCount();
@@ -147,7 +142,7 @@ public final class ZabChecker implements SimulationListener {
     void started(ServerId id, Recovered recovered) {
         TrackedServer server = server(id);
         recoveries.recovered(server, recovered);
-        server.started(server.disk().history());
+        server.applied(server.disk().history());
         commits.checkDurable(server);
     }
 
@@ -287,7 +282,6 @@ public final class ZabChecker implements SimulationListener {
             case Effect.SendToClient _,
                     Effect.TakeSnapshot _,
                     Effect.SavePeerTxnLimits _,
-                    Effect.Reconfigured _,
                     Effect.CloseConnection _,
                     Effect.EvaluateSaslToken _,
                     Effect.EndSaslExchange _,
@@ -296,18 +290,7 @@ public final class ZabChecker implements SimulationListener {
                     Effect.SendSnapshot _,
                     Effect.SearchLog _,
                     Effect.SendLog _,
-                    Effect.ElectionProgress _,
-                    Effect.LearnerSynchronized _,
-                    Effect.SessionExpired _,
-                    Effect.LocalSessionExpired _,
-                    Effect.TxnTooLarge _,
-                    Effect.DeletingContainer _,
-                    Effect.QuotaExceeded _,
-                    Effect.QuotaRejected _,
-                    Effect.Restored _,
-                    Effect.RequestCompleted _,
-                    Effect.EphemeralsDeleted _,
-                    Effect.Warning _ -> {
+                    Effect.Report _ -> {
                 // Irrelevant here, or checked after the step.
             }
         }

@@ -20,11 +20,11 @@ public final class RecordedConnection implements ClientNetwork.Listener {
         void onHandshake(RecordedConnection line, ServerMessage.Handshake handshake);
 
         /// @param request the oldest outstanding request; null for an auth reply, or if there is none
-        void onReply(RecordedConnection line, @Nullable Request request, ServerMessage.Reply reply);
+        default void onReply(RecordedConnection line, @Nullable Request request, ServerMessage.Reply reply) {}
 
-        void onEvent(RecordedConnection line, ServerMessage.Notification notification);
+        default void onEvent(RecordedConnection line, ServerMessage.Notification notification) {}
 
-        void onConnectionLost(RecordedConnection line);
+        default void onConnectionLost(RecordedConnection line) {}
     }
 
     private record Outstanding(int xid, Request request) {}

@@ -11,7 +11,6 @@ import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.simulation.report.Counters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -288,14 +287,15 @@ final class SimulatedClient implements RecordedConnection.Listener {
         });
     }
 
-    /// Tries to resume this session with a wrong password. The session must not be affected.
+    /// Tries to resume this session with a wrong password. The session must not be affected, and the
+    /// history checker verifies that the handshake is rejected.
     private void tryWrongPassword() {
         count("handshakes with a wrong password");
         byte[] guess = password.clone();
         guess[random.nextInt(guess.length)] ^= 1;
         ConnectRequest request = new ConnectRequest(0, Zxid.ZERO, wantedTimeoutMillis, session, guess, true, false);
         RecordedConnection attempt = new RecordedConnection(
-                world, new WrongPasswordClient(), number, anyServer(), request, nextConnection());
+                world, (accepted, _) -> accepted.close(), number, anyServer(), request, nextConnection());
         world.scheduler().after(thirdOfTimeout(), attempt::close);
     }
 
@@ -345,8 +345,7 @@ final class SimulatedClient implements RecordedConnection.Listener {
     }
 
     private void count(String what) {
-        Counters counters = world.counters();
-        counters.count("client " + what);
+        world.counters().count("client " + what);
     }
 
     @Override

@@ -52,10 +52,6 @@ final class CommittedTxns {
         return count > 0 && commits.get(count - 1).zxid().equals(zxid);
     }
 
-    int size() {
-        return commits.size();
-    }
-
     Commit get(int index) {
         return commits.get(index);
     }

@@ -37,7 +37,7 @@ public final class HistoryChecker implements Recorder {
 
     private record CheckedConnection(ConnectionHistory connectionHistory, ReplyChecker replyChecker) {}
 
-    private final ExpectedResults expectedResults;
+    private final Reference reference;
     private final boolean live;
     private final boolean linearizableReads;
     private final Function<Zxid, @Nullable State> states;
@@ -60,7 +60,7 @@ public final class HistoryChecker implements Recorder {
 
     private HistoryChecker(
             Reference reference, boolean live, boolean linearizableReads, Function<Zxid, @Nullable State> states) {
-        this.expectedResults = new ReferenceResults(reference);
+        this.reference = reference;
         this.live = live;
         this.linearizableReads = linearizableReads;
         this.states = states;
@@ -124,7 +124,7 @@ public final class HistoryChecker implements Recorder {
                 ConnectionHistory connectionHistory =
                         new ConnectionHistory(connecting, linearizableReads, seen(connecting));
                 CheckedConnection checked = new CheckedConnection(
-                        connectionHistory, new ReplyChecker(connectionHistory, commits, expectedResults));
+                        connectionHistory, new ReplyChecker(connectionHistory, commits, reference));
                 if (connections.put(connecting.connection(), checked) != null) {
                     throw new IllegalArgumentException("a second connection has the number of " + connectionHistory);
                 }
@@ -175,7 +175,7 @@ public final class HistoryChecker implements Recorder {
             long connection = connectionHistory.connect().connection();
             connections.remove(connection);
             readOnly.put(connection, new ReadOnlyChecker(connectionHistory.connect(), response.session(), states));
-        } else if (connectionHistory.knowsPassword() && !expectedResults.hasLocalSessions()) {
+        } else if (connectionHistory.knowsPassword() && !reference.hasLocalSessions()) {
             throw new InvariantViolation(
                     "I-READ-ONLY",
                     "%s was told by a read-only server that %s has expired",
@@ -217,7 +217,7 @@ public final class HistoryChecker implements Recorder {
 
     private void checkSessionsCreated() {
         granted.removeAll(created);
-        if (!granted.isEmpty() && !expectedResults.hasLocalSessions()) {
+        if (!granted.isEmpty() && !reference.hasLocalSessions()) {
             throw new InvariantViolation(
                     "I-ACKED",
                     "a client was granted session %s, which no txn has created",
@@ -258,7 +258,7 @@ public final class HistoryChecker implements Recorder {
 
     /// Called for each committed txn, in order, after the reference has applied it.
     public void committed(TxnHeader header, Txn txn) {
-        CommittedTxns.Commit commit = new CommittedTxns.Commit(header, txn, expectedResults.changesOf(header.zxid()));
+        CommittedTxns.Commit commit = new CommittedTxns.Commit(header, txn, reference.changesOf(header.zxid()));
         commits.add(commit);
         if (txn instanceof Txn.CreateSession) {
             created.add(header.session());
@@ -276,8 +276,7 @@ public final class HistoryChecker implements Recorder {
     /// The txn must be correct even if the client never receives the reply.
     private void check(Operation write, CommittedTxns.Commit commit) {
         Requester requester = new Requester(write.connectionHistory().sessionId(), write.identities());
-        String problem =
-                expectedResults.problemWithTxn(new ExpectedResults.CallerRequest(write.request(), requester), commit);
+        String problem = reference.problemWith(write.request(), requester, commit.header(), commit.txn(), null);
         if (problem != null) {
             throw new InvariantViolation("I-WRITES-LIN", "%s became txn %s: %s", write, commit.zxid(), problem);
         }

@@ -2,6 +2,6 @@ package io.quorate.simulation.history;
 
 /// Records client events in the order of time.
 public interface Recorder {
-    /// @throws io.quorate.simulation.report.Violation if the entry violates an invariant
+    /// @throws io.quorate.simulation.report.InvariantViolation if the entry violates an invariant
     void record(ClientEvent entry);
 }

@@ -6,8 +6,11 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.client.ServerMessage.Reply;
+import io.quorate.simulation.reference.ExpectedReply;
+import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.Requester;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// server had them.
 final class ReplyChecker {
     private final ConnectionHistory connectionHistory;
-    private final ExpectedResults expectedResults;
+    private final Reference reference;
     private final WatchChecker watchChecker;
     private final WatchRequests watchRequests;
     private final List<Notification> catchUps = new ArrayList<>();
@@ -31,11 +34,11 @@ final class ReplyChecker {
     /// newer authentication.
     private List<Identity> confirmedIdentities = List.of();
 
-    ReplyChecker(ConnectionHistory connectionHistory, CommittedTxns commits, ExpectedResults expectedResults) {
+    ReplyChecker(ConnectionHistory connectionHistory, CommittedTxns commits, Reference reference) {
         this.connectionHistory = connectionHistory;
-        this.expectedResults = expectedResults;
+        this.reference = reference;
         watchChecker = new WatchChecker(connectionHistory, commits);
-        watchRequests = new WatchRequests(watchChecker, expectedResults);
+        watchRequests = new WatchRequests(watchChecker, reference);
     }
 
     void check(ConnectionHistory.Received received) {
@@ -127,10 +130,10 @@ final class ReplyChecker {
             throw new InvariantViolation(
                     "I-ACKED", "%s received %s, but its txn is %s", operation, reply, commit.zxid());
         }
-        String problem = expectedResults.problemWithReply(operation.request(), reply.error(), reply.body(), commit);
-        if (problem != null) {
+        ExpectedReply expected = reference.replyTo(operation.request(), commit.header(), commit.txn());
+        if (!expected.matches(reply.error(), reply.body())) {
             throw new InvariantViolation(
-                    "I-WRITES-LIN", "%s became %s and received %s: %s", operation, commit, reply, problem);
+                    "I-WRITES-LIN", "%s became %s and received %s: expected %s", operation, commit, reply, expected);
         }
     }
 
@@ -150,8 +153,16 @@ final class ReplyChecker {
         if (request.op() == OpCode.PING || request.op() == OpCode.SYNC) {
             return reply.error() == ErrorCode.OK ? null : "this request cannot fail";
         }
-        ExpectedResults.CallerRequest asking =
-                new ExpectedResults.CallerRequest(request, new Requester(connectionHistory.sessionId(), identities));
-        return expectedResults.problemWithRead(asking, reply.error(), reply.body(), reply.zxid());
+        Requester requester = new Requester(connectionHistory.sessionId(), identities);
+        ExpectedReply expected = reference.read(request, requester, reply.zxid());
+        Response body = reply.body() instanceof Response.Identities(var shown) ? withoutAddress(shown) : reply.body();
+        return expected.matches(reply.error(), body) ? null : "expected " + expected;
+    }
+
+    /// Removes the `ip` identity, because the checker does not know the client's address.
+    private static Response withoutAddress(List<Identity> shown) {
+        return new Response.Identities(shown.stream()
+                .filter(identity -> !identity.scheme().equals("ip"))
+                .toList());
     }
 }

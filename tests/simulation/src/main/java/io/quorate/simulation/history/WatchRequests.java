@@ -7,6 +7,8 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.client.ServerMessage.Reply;
+import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.reference.WatchRegistration;
 import io.quorate.simulation.reference.ZnodeVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// Checks the requests that set, check, remove or restore watches, and tracks their effects.
 final class WatchRequests {
     private final WatchChecker watchChecker;
-    private final ExpectedResults expectedResults;
+    private final Reference reference;
 
-    WatchRequests(WatchChecker watchChecker, ExpectedResults expectedResults) {
+    WatchRequests(WatchChecker watchChecker, Reference reference) {
         this.watchChecker = watchChecker;
-        this.expectedResults = expectedResults;
+        this.reference = reference;
     }
 
     /// Whether the reply depends only on the watches.
@@ -143,7 +145,7 @@ final class WatchRequests {
     }
 
     private List<Notification> eventsFromStats(Request.SetWatches setWatches, Zxid at, Predicate<List<Acl>> mayRead) {
-        return expectedResults.eventsFromStats(setWatches, at).stream()
+        return WatchRegistration.eventsFromStats(setWatches, reference.at(at)).stream()
                 .filter(event -> mayRead.test(event.acl()))
                 .map(event -> new Notification(event.type(), event.path(), Zxid.UNKNOWN))
                 .toList();
@@ -165,7 +167,7 @@ final class WatchRequests {
             Predicate<List<Acl>> mayRead,
             List<Notification> expected) {
         EventType missed = missed(kind, path, setWatches, at);
-        ZnodeVersion znode = expectedResults.find(path, at);
+        ZnodeVersion znode = reference.at(at).findVisible(path);
         if (missed != null && (znode == null || mayRead.test(znode.acl()))) {
             expected.add(new Notification(missed, path, Zxid.UNKNOWN));
         }
@@ -173,7 +175,7 @@ final class WatchRequests {
 
     /// The event that a one-shot watch missed since the client's last zxid; null if there is none.
     private @Nullable EventType missed(OneShotKind kind, String path, Request.SetWatches setWatches, Zxid at) {
-        ZnodeVersion znode = expectedResults.find(path, at);
+        ZnodeVersion znode = reference.at(at).findVisible(path);
         long since = setWatches.relativeZxid();
         if (znode == null) {
             return kind == OneShotKind.EXIST ? null : EventType.DELETED;

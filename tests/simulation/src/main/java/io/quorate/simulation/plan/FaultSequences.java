@@ -102,14 +102,10 @@ final class FaultSequences {
         int server = builder.random().nextBoolean() ? 0 : builder.anyServer();
         builder.add(at, ActionType.PARTITION, server);
         for (int i = 0; i < 20; i++) {
-            builder.add(
-                    at + builder.millis(1),
-                    ActionType.OPERATE,
-                    builder.anyClient(),
-                    builder.random().nextLong());
+            builder.operate(at + builder.millis(1));
         }
         long end = at + builder.setting().tickMillis();
-        builder.add(end, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, server);
+        builder.add(end, builder.killOrPower(), server);
         builder.add(end, ActionType.HEAL);
         if (builder.random().nextBoolean()) {
             long back = end + builder.millis(2);
@@ -119,11 +115,7 @@ final class FaultSequences {
         }
         long back = end + 5L * builder.setting().tickMillis();
         for (int i = 0; i < 20; i++) {
-            builder.add(
-                    end + builder.random().nextLong(back - end),
-                    ActionType.OPERATE,
-                    builder.anyClient(),
-                    builder.random().nextLong());
+            builder.operate(end + builder.random().nextLong(back - end));
         }
         builder.add(back, ActionType.START, server);
         crashInTruncation(builder, back);
@@ -131,9 +123,7 @@ final class FaultSequences {
 
     /// Arms every server to crash at a step of its next truncation.
     private static void crashInTruncation(PlanBuilder builder, long at) {
-        int point = TRUNCATION_POINTS
-                .get(builder.random().nextInt(TRUNCATION_POINTS.size()))
-                .number();
+        int point = builder.anyOf(TRUNCATION_POINTS);
         for (int server = 1; server <= builder.setting().machines(); server++) {
             MachineFaults.crashAt(builder, at, server, point);
         }

@@ -20,44 +20,30 @@ final class MachineFaults {
 
     static void powerInside(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        builder.add(
-                at,
-                ActionType.POWER_INSIDE,
-                server,
-                1 + builder.random().nextInt(builder.random().nextBoolean() ? 6 : 60));
-        long back = at + builder.faultDuration();
-        builder.add(back, ActionType.POWER, server);
-        builder.add(back + 1, ActionType.START, server);
+        builder.add(at, ActionType.POWER_INSIDE, server, diskOperation(builder));
+        powerCycle(builder, at + builder.faultDuration(), server);
     }
 
     /// A power failure during startup, or during the following election or synchronization.
     static void powerInsideStart(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        builder.add(at, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, server);
+        builder.add(at, builder.killOrPower(), server);
         long start = at + 1 + builder.faultDuration();
         builder.add(start, ActionType.POWER_INSIDE, server, 1 + builder.random().nextInt(40));
         builder.add(start, ActionType.START, server);
-        long back = start + 1 + builder.faultDuration();
-        builder.add(back, ActionType.POWER, server);
-        builder.add(back + 1, ActionType.START, server);
+        powerCycle(builder, start + 1 + builder.faultDuration(), server);
     }
 
     /// A kill during a disk operation: the next process still sees the unsynced data. A power failure may
     /// follow.
     static void killInside(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        builder.add(
-                at,
-                ActionType.KILL_INSIDE,
-                server,
-                1 + builder.random().nextInt(builder.random().nextBoolean() ? 6 : 60));
+        builder.add(at, ActionType.KILL_INSIDE, server, diskOperation(builder));
         long start = at + 1 + builder.faultDuration();
         builder.add(start, ActionType.KILL, server);
         builder.add(start + 1, ActionType.START, server);
         if (builder.random().nextBoolean()) {
-            long back = start + 2 + builder.faultDuration();
-            builder.add(back, ActionType.POWER, server);
-            builder.add(back + 1, ActionType.START, server);
+            powerCycle(builder, start + 2 + builder.faultDuration(), server);
         }
     }
 
@@ -112,5 +98,14 @@ final class MachineFaults {
                 builder.add(at + builder.millis(3), ActionType.START, server);
             }
         }
+    }
+
+    private static int diskOperation(PlanBuilder builder) {
+        return 1 + builder.random().nextInt(builder.random().nextBoolean() ? 6 : 60);
+    }
+
+    private static void powerCycle(PlanBuilder builder, long at, int server) {
+        builder.add(at, ActionType.POWER, server);
+        builder.add(at + 1, ActionType.START, server);
     }
 }

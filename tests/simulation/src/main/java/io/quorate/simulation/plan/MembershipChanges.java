@@ -122,9 +122,7 @@ final class MembershipChanges {
     static void crashDuringChange(PlanBuilder builder, long at) {
         RandomGenerator random = builder.random();
         int server = random.nextInt(2) == 0 ? 0 : builder.anyServer();
-        int point = POINTS_DURING_RECONFIG
-                .get(random.nextInt(POINTS_DURING_RECONFIG.size()))
-                .number();
+        int point = builder.anyOf(POINTS_DURING_RECONFIG);
         MachineFaults.crashAt(builder, at, server, point);
         change(builder, at + 1);
         long time = at;
@@ -148,7 +146,7 @@ final class MembershipChanges {
         }
         long end = at + builder.millis(builder.setting().syncLimitTicks()) + 1;
         if (builder.random().nextBoolean()) {
-            builder.add(end, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
+            builder.add(end, builder.killOrPower(), 0);
         }
         builder.add(end + builder.millis(5), ActionType.HEAL);
         builder.add(end + builder.faultDuration(), ActionType.START, 0);
@@ -169,13 +167,7 @@ final class MembershipChanges {
         builder.add(at, ActionType.KILL, server);
         change(builder, at + 1);
         long back = at + builder.faultDuration();
-        MachineFaults.crashAt(
-                builder,
-                back,
-                server,
-                POINTS_DURING_SYNC
-                        .get(builder.random().nextInt(POINTS_DURING_SYNC.size()))
-                        .number());
+        MachineFaults.crashAt(builder, back, server, builder.anyOf(POINTS_DURING_SYNC));
         for (int i = 0; i < 3; i++) {
             builder.add(back, ActionType.START, server);
             back += 1 + builder.faultDuration();
@@ -195,7 +187,7 @@ final class MembershipChanges {
         change(builder, at);
         long millis = 1 + builder.millis(12);
         for (int i = 0; i < 30; i++) {
-            builder.add(at + random.nextLong(millis), ActionType.OPERATE, builder.anyClient(), random.nextLong());
+            builder.operate(at + random.nextLong(millis));
         }
         builder.add(at + millis, ActionType.REPAIR_DISK, 0);
         MachineFaults.powerAll(builder, at + millis);
@@ -216,7 +208,7 @@ final class MembershipChanges {
             builder.add(later, ActionType.MEMBERS, 0, other);
         }
         for (int i = 0; i < 30; i++) {
-            builder.add(later + builder.millis(5), ActionType.OPERATE, builder.anyClient(), random.nextLong());
+            builder.operate(later + builder.millis(5));
         }
         builder.add(later + builder.millis(4), ActionType.CRASH_AT, only, CrashPoint.LOG_FLUSHED.number(), 0);
         long back = later + builder.millis(10);

@@ -42,11 +42,7 @@ final class NetworkFaults {
         if (builder.random().nextBoolean()) {
             builder.add(at, ActionType.BREAK_CLIENTS, builder.serverOrLeader());
         } else {
-            builder.add(
-                    at,
-                    ActionType.CUT_CLIENT,
-                    1 + builder.random().nextInt(builder.clients()),
-                    builder.serverOrLeader());
+            builder.add(at, ActionType.CUT_CLIENT, builder.anyClient(), builder.serverOrLeader());
             builder.add(at + builder.faultDuration(), ActionType.HEAL);
         }
     }

@@ -17,8 +17,4 @@ public record Plan(long seed, EnsembleSettings setting, int clients, long calmAt
     public Plan withActions(List<Action> others) {
         return new Plan(seed, setting, clients, calmAtMillis, others);
     }
-
-    public Plan calmAt(long millis) {
-        return new Plan(seed, setting, clients, millis, actions);
-    }
 }

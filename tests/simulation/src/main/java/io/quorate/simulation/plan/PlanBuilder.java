@@ -1,5 +1,6 @@
 package io.quorate.simulation.plan;
 
+import io.quorate.simulation.world.CrashPoint;
 import io.quorate.simulation.world.EnsembleSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,5 +77,19 @@ final class PlanBuilder {
     /// A random duration for a fault: usually a few ticks, sometimes much longer.
     long faultDuration() {
         return random.nextInt(4) == 0 ? millis(80) : millis(8);
+    }
+
+    /// A random operation of a random client.
+    void operate(long atMillis) {
+        add(atMillis, ActionType.OPERATE, anyClient(), random.nextLong());
+    }
+
+    ActionType killOrPower() {
+        return random.nextBoolean() ? ActionType.KILL : ActionType.POWER;
+    }
+
+    /// The number of one of these crash points.
+    int anyOf(List<CrashPoint> points) {
+        return points.get(random.nextInt(points.size())).number();
     }
 }

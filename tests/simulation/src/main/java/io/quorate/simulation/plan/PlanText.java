@@ -88,53 +88,38 @@ public final class PlanText {
         return plan(settings, actions);
     }
 
-    private static Plan plan(Map<String, Long> settings, List<Action> actions) {
-        StorageSettings storage = new StorageSettings(
-                take(settings, "preallocBytes"),
-                take(settings, "logSizeLimitBytes"),
-                true,
-                (int) get(settings, "recentTxns"),
-                1 << 20,
-                true,
-                true,
-                false);
-        ServiceSettings service = new ServiceSettings(
-                true,
-                take(settings, "linearizableReads") != 0,
-                (int) take(settings, "watchHistoryBytes"),
-                newSessions(take(settings, "localSessions") != 0, take(settings, "upgrades") != 0),
-                take(settings, "readOnlyMode") != 0);
-        EnsembleSettings setting = new EnsembleSettings(
-                (int) take(settings, "servers"),
-                (int) take(settings, "tickMillis"),
-                (int) take(settings, "initLimitTicks"),
-                (int) take(settings, "syncLimitTicks"),
-                (int) take(settings, "snapCount"),
-                take(settings, "snapSizeBytes"),
-                new EpochLimits(take(settings, "epochHandOver"), take(settings, "epochLast")),
-                (int) take(settings, "recentTxns"),
-                (int) take(settings, "latencyMicros"),
-                (int) take(settings, "flushMicros"),
-                service,
-                take(settings, "extensions") != 0,
-                storage,
-                ZooKeeperPeers.of(
-                        take(settings, "others"), take(settings, "otherFaults"), (int) take(settings, "otherLevels")),
-                new Membership(
-                        take(settings, "reconfigurable") != 0,
-                        (int) take(settings, "observers"),
-                        (int) take(settings, "spares"),
-                        take(settings, "observerMasters") != 0,
-                        (int) take(settings, "groups")),
-                take(settings, "bytesPerSecond"));
+    private static Plan plan(Map<String, Long> keys, List<Action> actions) {
+        EnsembleSettings.Builder settings = new EnsembleSettings.Builder();
+        settings.preallocBytes = take(keys, "preallocBytes");
+        settings.logSizeLimitBytes = take(keys, "logSizeLimitBytes");
+        settings.recentTxns = (int) take(keys, "recentTxns");
+        settings.linearizableReads = take(keys, "linearizableReads") != 0;
+        settings.watchHistoryBytes = (int) take(keys, "watchHistoryBytes");
+        settings.newSessions = newSessions(take(keys, "localSessions") != 0, take(keys, "upgrades") != 0);
+        settings.readOnlyMode = take(keys, "readOnlyMode") != 0;
+        settings.servers = (int) take(keys, "servers");
+        settings.tickMillis = (int) take(keys, "tickMillis");
+        settings.initLimitTicks = (int) take(keys, "initLimitTicks");
+        settings.syncLimitTicks = (int) take(keys, "syncLimitTicks");
+        settings.snapCount = (int) take(keys, "snapCount");
+        settings.snapSizeBytes = take(keys, "snapSizeBytes");
+        settings.epoch = new EpochLimits(take(keys, "epochHandOver"), take(keys, "epochLast"));
+        settings.latencyMicros = (int) take(keys, "latencyMicros");
+        settings.flushMicros = (int) take(keys, "flushMicros");
+        settings.extensions = take(keys, "extensions") != 0;
+        settings.others =
+                ZooKeeperPeers.of(take(keys, "others"), take(keys, "otherFaults"), (int) take(keys, "otherLevels"));
+        settings.membership = new Membership(
+                take(keys, "reconfigurable") != 0,
+                (int) take(keys, "observers"),
+                (int) take(keys, "spares"),
+                take(keys, "observerMasters") != 0,
+                (int) take(keys, "groups"));
+        settings.bytesPerSecond = take(keys, "bytesPerSecond");
         Plan plan = new Plan(
-                take(settings, "seed"),
-                setting,
-                (int) take(settings, "clients"),
-                take(settings, "calmAtMillis"),
-                actions);
-        if (!settings.isEmpty()) {
-            throw new IllegalArgumentException("the plan has unknown keys: " + settings.keySet());
+                take(keys, "seed"), settings.build(), (int) take(keys, "clients"), take(keys, "calmAtMillis"), actions);
+        if (!keys.isEmpty()) {
+            throw new IllegalArgumentException("the plan has unknown keys: " + keys.keySet());
         }
         return plan;
     }
@@ -146,17 +131,11 @@ public final class PlanText {
         return upgrades ? NewSessions.UPGRADABLE : NewSessions.LOCAL;
     }
 
-    private static long get(Map<String, Long> settings, String key) {
-        Long value = settings.get(key);
+    private static long take(Map<String, Long> keys, String key) {
+        Long value = keys.remove(key);
         if (value == null) {
             throw new IllegalArgumentException("the plan lacks the key " + key);
         }
-        return value;
-    }
-
-    private static long take(Map<String, Long> settings, String key) {
-        long value = get(settings, key);
-        settings.remove(key);
         return value;
     }
 }

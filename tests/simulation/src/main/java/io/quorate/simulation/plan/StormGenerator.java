@@ -2,13 +2,11 @@ package io.quorate.simulation.plan;
 
 import io.quorate.replica.EpochLimits;
 import io.quorate.replica.NewSessions;
-import io.quorate.replica.ServiceSettings;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
 import io.quorate.simulation.world.RandomStreams;
 import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.simulation.world.ZooKeeperPeers;
-import io.quorate.storage.directory.StorageSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -81,23 +79,38 @@ public final class StormGenerator {
     private StormGenerator() {}
 
     public static Plan of(long seed, int servers, StormOptions options) {
-        if (options.zookeepers() == 0) {
-            RandomGenerator random = new RandomStreams(seed).stream("membership");
-            return of(seed, membership(random, servers, options.operators()), servers, options);
+        RandomStreams streams = new RandomStreams(seed);
+        RandomGenerator random = streams.stream("plan for " + servers);
+        EnsembleSettings.Builder settings = settings(random, servers);
+        settings.snapSizeBytes = pick(streams.stream("snapshots"), 0, 0, 0, 2000, 20_000);
+        settings.epoch = epoch(streams.stream("epochs"));
+        settings.linearizableReads = streams.stream("reads").nextInt(4) == 0;
+        settings.watchHistoryBytes = pick(streams.stream("watches"), 300, 5000, 1 << 20);
+        settings.readOnlyMode = streams.stream("read-only").nextInt(3) == 0;
+        if (options.zookeepers() > 0) {
+            // Mixed ensembles have no reconfiguration, extension operations or local sessions.
+            settings.others = zooKeepers(streams.stream("others"), servers, options);
+        } else {
+            settings.membership = membership(streams.stream("membership"), servers, options.operators());
+            settings.extensions = streams.stream("extensions").nextInt(3) == 0;
+            // Local sessions make no sense with a single server.
+            settings.newSessions = servers == 1 ? NewSessions.GLOBAL : newSessions(streams);
         }
-        Plan plan = of(seed, Membership.FIXED, servers, options);
-        RandomGenerator random = new RandomStreams(seed).stream("others");
+        if (options.narrow()) {
+            limitBandwidth(settings, streams.stream("ways"));
+        }
+        PlanBuilder builder = new PlanBuilder(random, settings.build());
+        addActions(builder, options);
+        return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
+    }
+
+    private static ZooKeeperPeers zooKeepers(RandomGenerator random, int servers, StormOptions options) {
         long mask = 0;
         while (Long.bitCount(mask) < Math.min(options.zookeepers(), servers - 1)) {
             mask |= 1L << random.nextInt(servers);
         }
-        EnsembleSettings mixed = plan.setting()
-                .with(new ZooKeeperPeers(
-                        mask,
-                        options.faulty() ? bugs(random) : Set.of(),
-                        ZooKeeperPeers.MIN_DEPTH_LIMIT + random.nextInt(3)))
-                .forMixedEnsemble();
-        return new Plan(seed, mixed, plan.clients(), plan.calmAtMillis(), plan.actions());
+        return new ZooKeeperPeers(
+                mask, options.faulty() ? bugs(random) : Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT + random.nextInt(3));
     }
 
     /// One or two bugs; more would mask each other.
@@ -112,38 +125,14 @@ public final class StormGenerator {
         return of(seed, servers, StormOptions.DEFAULT);
     }
 
-    private static Plan of(long seed, Membership membership, int servers, StormOptions options) {
-        RandomStreams randomStreams = new RandomStreams(seed);
-        RandomGenerator random = randomStreams.stream("plan for " + servers);
-        boolean extensions = randomStreams.stream("extensions").nextInt(3) == 0;
-        int snapSizeBytes = pick(randomStreams.stream("snapshots"), 0, 0, 0, 2000, 20_000);
-        EnsembleSettings setting = setting(random, servers, service(randomStreams, servers), extensions)
-                .with(snapSizeBytes, epoch(randomStreams.stream("epochs")))
-                .with(membership);
-        if (options.narrow()) {
-            setting = withLowBandwidth(setting, randomStreams.stream("ways"));
-        }
-        PlanBuilder builder = new PlanBuilder(random, setting);
-        addActions(builder, options);
-        return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
-    }
-
     /// Chooses the bandwidth so that a snapshot takes between half of `initLimit` and ten times `initLimit`.
-    private static EnsembleSettings withLowBandwidth(EnsembleSettings setting, RandomGenerator random) {
-        int initLimitTicks = pick(random, 2, 3, 5, 10);
-        long initLimitMillis = (long) initLimitTicks * setting.tickMillis();
+    private static void limitBandwidth(EnsembleSettings.Builder settings, RandomGenerator random) {
+        settings.initLimitTicks = pick(random, 2, 3, 5, 10);
+        long initLimitMillis = (long) settings.initLimitTicks * settings.tickMillis;
         long quarters = pick(random, 2, 6, 12, 24, 40);
-        long bytesPerSecond = Math.max(MIN_BYTES_PER_SECOND, 4_000 * LARGE_STATE_BYTES / (quarters * initLimitMillis));
-        return setting.with(bytesPerSecond, initLimitTicks, pick(random, 2, 3, 5));
-    }
-
-    private static ServiceSettings service(RandomStreams randomStreams, int servers) {
-        boolean linearizableReads = randomStreams.stream("reads").nextInt(4) == 0;
-        int watchHistoryBytes = pick(randomStreams.stream("watches"), 300, 5000, 1 << 20);
-        boolean readOnlyMode = randomStreams.stream("read-only").nextInt(3) == 0;
-        // Local sessions make no sense with a single server.
-        NewSessions newSessions = servers == 1 ? NewSessions.GLOBAL : newSessions(randomStreams);
-        return new ServiceSettings(true, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode);
+        settings.bytesPerSecond =
+                Math.max(MIN_BYTES_PER_SECOND, 4_000 * LARGE_STATE_BYTES / (quarters * initLimitMillis));
+        settings.syncLimitTicks = pick(random, 2, 3, 5);
     }
 
     /// A quarter of the storms have reconfigurations. Some of the others have observers or weighted groups.
@@ -172,37 +161,21 @@ public final class StormGenerator {
         };
     }
 
-    private static EnsembleSettings setting(
-            RandomGenerator random, int servers, ServiceSettings service, boolean extensions) {
-        int recentTxns = pick(random, 2, 5, 30, 100, 500);
-        StorageSettings storage = new StorageSettings(
-                pick(random, 0, 512, 4096, 65536),
-                pick(random, 0, 0, 0, 3000, 20_000),
-                true,
-                recentTxns,
-                1 << 20,
-                true,
-                true,
-                false);
-        int latencyMicros = pick(random, 50, 300, 300, 2000, 30_000);
-        int flushMicros = pick(random, 100, 2000, 2000, 10_000, 100_000);
+    private static EnsembleSettings.Builder settings(RandomGenerator random, int servers) {
+        EnsembleSettings.Builder settings = new EnsembleSettings.Builder();
+        settings.servers = servers;
+        settings.recentTxns = pick(random, 2, 5, 30, 100, 500);
+        settings.preallocBytes = pick(random, 0, 512, 4096, 65536);
+        settings.logSizeLimitBytes = pick(random, 0, 0, 0, 3000, 20_000);
+        settings.latencyMicros = pick(random, 50, 300, 300, 2000, 30_000);
+        settings.flushMicros = pick(random, 100, 2000, 2000, 10_000, 100_000);
         // With a slow network or disk, use long ticks so that a session does not expire before its first reply.
-        boolean quick = latencyMicros + flushMicros < 10_000;
-        return new EnsembleSettings(
-                servers,
-                quick ? pick(random, 200, 1000, 2000) : 2000,
-                pick(random, 5, 10, 10),
-                pick(random, 2, 5, 5),
-                pick(random, 10, 40, 150, 1000, 100_000),
-                0,
-                EpochLimits.DEFAULT,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                service,
-                extensions,
-                storage,
-                ZooKeeperPeers.NONE);
+        boolean quick = settings.latencyMicros + settings.flushMicros < 10_000;
+        settings.tickMillis = quick ? pick(random, 200, 1000, 2000) : 2000;
+        settings.initLimitTicks = pick(random, 5, 10, 10);
+        settings.syncLimitTicks = pick(random, 2, 5, 5);
+        settings.snapCount = pick(random, 10, 40, 150, 1000, 100_000);
+        return settings;
     }
 
     private static int pick(RandomGenerator random, int... values) {

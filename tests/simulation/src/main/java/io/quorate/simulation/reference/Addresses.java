@@ -2,6 +2,7 @@ package io.quorate.simulation.reference;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,9 +85,7 @@ final class Addresses {
             return null;
         }
         groups.addAll(head);
-        for (int i = 0; i < missing; i++) {
-            groups.add("0");
-        }
+        groups.addAll(Collections.nCopies(missing, "0"));
         groups.addAll(tail);
         StringBuilder bits = new StringBuilder();
         groups.forEach(group -> bits.append(binary(Integer.parseInt(group, 16), 16)));

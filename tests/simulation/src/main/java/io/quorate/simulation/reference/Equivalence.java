@@ -3,11 +3,11 @@ package io.quorate.simulation.reference;
 import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Compares replies and txns. Byte arrays are compared by content, and the order of names is ignored.
@@ -26,8 +26,8 @@ final class Equivalence {
                         && sameNames(names, others)
                         && stat.equals(otherStat);
             case Response.Listing listing -> b instanceof Response.Listing other && sameListing(listing, other);
-            case Response.Multi(var results) -> sameResults(results, resultsOf(b));
-            case Response.MultiRead(var results) -> sameResults(results, resultsOf(b));
+            case Response.Multi(var results) -> hasResults(b, results);
+            case Response.MultiRead(var results) -> hasResults(b, results);
             case Response.Token(byte[] token) ->
                 b instanceof Response.Token(byte[] other) && Arrays.equals(token, other);
             case Response.Empty _,
@@ -43,36 +43,24 @@ final class Equivalence {
 
     /// Compares the children with their stats and data, in order.
     private static boolean sameListing(Response.Listing a, Response.Listing b) {
-        boolean same = a.names().equals(b.names())
+        return a.names().equals(b.names())
                 && a.stat().equals(b.stat())
                 && a.stats().equals(b.stats())
-                && a.data().size() == b.data().size();
-        for (int i = 0; same && i < a.data().size(); i++) {
-            same = Arrays.equals(a.data().get(i), b.data().get(i));
-        }
-        return same;
+                && sameLists(a.data(), b.data(), Arrays::equals);
     }
 
-    /// The results of a multi or a multiRead; null for any other response.
-    private static @Nullable List<Response.Result> resultsOf(Response response) {
+    /// Whether the response is that of a multi or a multiRead, with these results.
+    private static boolean hasResults(Response response, List<Response.Result> wanted) {
         return switch (response) {
-            case Response.Multi(var results) -> results;
-            case Response.MultiRead(var results) -> results;
-            default -> null;
+            case Response.Multi(var results) -> sameLists(wanted, results, Equivalence::sameResult);
+            case Response.MultiRead(var results) -> sameLists(wanted, results, Equivalence::sameResult);
+            default -> false;
         };
     }
 
     /// For a failed operation only the error code is compared; the rest depends on the client's earlier reads.
-    private static boolean sameResults(List<Response.Result> a, @Nullable List<Response.Result> b) {
-        boolean same = b != null && a.size() == b.size();
-        for (int i = 0; same && b != null && i < a.size(); i++) {
-            ErrorCode error = a.get(i).error();
-            same = error == b.get(i).error()
-                    && (error != ErrorCode.OK
-                            || (a.get(i).op() == b.get(i).op()
-                                    && equal(a.get(i).body(), b.get(i).body())));
-        }
-        return same;
+    private static boolean sameResult(Response.Result a, Response.Result b) {
+        return a.error() == b.error() && (a.error() != ErrorCode.OK || (a.op() == b.op() && equal(a.body(), b.body())));
     }
 
     static boolean equal(Txn a, Txn b) {
@@ -87,7 +75,8 @@ final class Equivalence {
                         && path.equals(otherPath)
                         && Arrays.equals(data, other)
                         && version == otherVersion;
-            case Txn.Multi(var txns) -> b instanceof Txn.Multi(var others) && sameTxns(txns, others);
+            case Txn.Multi(var txns) ->
+                b instanceof Txn.Multi(var others) && sameLists(txns, others, Equivalence::equal);
             case Txn.CloseSession(List<String> paths) ->
                 b instanceof Txn.CloseSession(List<String> others) && sameNames(paths, others);
             case Txn.Delete _, Txn.SetAcl _, Txn.Check _, Txn.CreateSession _, Txn.Failed _ -> a.equals(b);
@@ -103,24 +92,14 @@ final class Equivalence {
                 && a.ttlMillis() == b.ttlMillis();
     }
 
-    private static boolean sameTxns(List<Txn> a, List<Txn> b) {
-        boolean same = a.size() == b.size();
-        for (int i = 0; same && i < a.size(); i++) {
-            same = equal(a.get(i), b.get(i));
-        }
-        return same;
+    private static <T extends @Nullable Object> boolean sameLists(List<T> a, List<T> b, BiPredicate<T, T> same) {
+        return a.size() == b.size() && IntStream.range(0, a.size()).allMatch(i -> same.test(a.get(i), b.get(i)));
     }
 
     private static boolean sameNames(@Nullable List<String> a, @Nullable List<String> b) {
         if (a == null || b == null) {
             return Objects.equals(a, b);
         }
-        return sorted(a).equals(sorted(b));
-    }
-
-    private static List<String> sorted(List<String> names) {
-        List<String> copy = new ArrayList<>(names);
-        Collections.sort(copy);
-        return copy;
+        return a.stream().sorted().toList().equals(b.stream().sorted().toList());
     }
 }

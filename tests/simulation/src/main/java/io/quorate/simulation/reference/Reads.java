@@ -10,6 +10,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the replies to reads.
@@ -31,7 +32,8 @@ final class Reads {
             case Request.Watchable(OpCode op, String path, boolean watch) -> watchable(op, path, watch);
             case Request.PathOnly(OpCode op, String path) -> pathOnly(op, path);
             case Request.FilteredList list -> filtered(list);
-            case Request.ListRecursive(String path, int limit) -> recursive(path, limit);
+            case Request.ListRecursive(String path, int limit) ->
+                ifAllowed(path, Acl.READ, top -> recursive(top, limit));
             case Request.CheckNotExists(String path, int version) ->
                 ZnodePath.isValid(path) && path != null
                         ? emptyOrError(Extensions.checkAbsent(find(path), version, requester))
@@ -56,10 +58,6 @@ final class Reads {
         return state.findVisible(path);
     }
 
-    private static String rootIfEmpty(String path) {
-        return path.isEmpty() ? ZnodePath.ROOT : path;
-    }
-
     private ExpectedReply filtered(Request.FilteredList list) {
         String path = list.path();
         if (path == null) {
@@ -74,7 +72,7 @@ final class Reads {
         }
         List<ZnodeVersion> children = new ArrayList<>();
         for (String name : parent.children()) {
-            ZnodeVersion child = find(ZnodePath.child(rootIfEmpty(path), name));
+            ZnodeVersion child = find(ZnodePath.child(parent.path(), name));
             if (child != null) {
                 children.add(child);
             }
@@ -102,16 +100,9 @@ final class Reads {
         return replyFor(path, new Response.Listing(names, parent.clientStat(), stats, data));
     }
 
-    private ExpectedReply recursive(@Nullable String path, int limit) {
-        if (path == null) {
-            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
-        }
-        ZnodeVersion top = find(path);
-        if (top == null || !may(top, Acl.READ)) {
-            return ExpectedReply.failed(top == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
-        }
+    private ExpectedReply recursive(ZnodeVersion top, int limit) {
         List<String> all = new ArrayList<>();
-        List<String> level = List.of(rootIfEmpty(path));
+        List<String> level = List.of(top.path());
         while (!level.isEmpty()) {
             List<String> next = new ArrayList<>();
             for (String parent : level) {
@@ -186,15 +177,17 @@ final class Reads {
 
     private ExpectedReply pathOnly(OpCode op, @Nullable String path) {
         return switch (op) {
-            case GET_ACL -> acl(path);
-            case GET_ALL_CHILDREN_NUMBER -> descendants(path);
+            case GET_ACL -> ifAllowed(path, Acl.READ | Acl.ADMIN, this::acl);
+            case GET_ALL_CHILDREN_NUMBER -> ifAllowed(path, Acl.READ, this::descendants);
             case GET_EPHEMERALS -> ephemerals(path);
             case SYNC -> ExpectedReply.of(new Response.Path(path));
             default -> ExpectedReply.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private ExpectedReply acl(@Nullable String path) {
+    /// The reply for a znode that must exist and grant one of the `permissions`.
+    private ExpectedReply ifAllowed(
+            @Nullable String path, int permissions, Function<ZnodeVersion, ExpectedReply> reply) {
         if (path == null) {
             return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
@@ -202,25 +195,17 @@ final class Reads {
         if (entry == null) {
             return ExpectedReply.failed(ErrorCode.NO_NODE);
         }
-        if (!may(entry, Acl.READ | Acl.ADMIN)) {
-            return ExpectedReply.failed(ErrorCode.NO_AUTH);
-        }
-        List<Acl> acl = may(entry, Acl.ADMIN) ? entry.acl() : Permissions.shownToReader(entry.acl());
-        return replyFor(path, new Response.AclAndStat(acl, entry.clientStat()));
+        return may(entry, permissions) ? reply.apply(entry) : ExpectedReply.failed(ErrorCode.NO_AUTH);
     }
 
-    private ExpectedReply descendants(@Nullable String path) {
-        if (path == null) {
-            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
-        }
-        ZnodeVersion entry = find(path);
-        if (entry == null) {
-            return ExpectedReply.failed(ErrorCode.NO_NODE);
-        }
-        return may(entry, Acl.READ)
-                ? ExpectedReply.of(new Response.Count(
-                        Math.max(state.below(rootIfEmpty(path)).size() - 1, Features.below(path))))
-                : ExpectedReply.failed(ErrorCode.NO_AUTH);
+    private ExpectedReply acl(ZnodeVersion entry) {
+        List<Acl> acl = may(entry, Acl.ADMIN) ? entry.acl() : Permissions.shownToReader(entry.acl());
+        return replyFor(entry.path(), new Response.AclAndStat(acl, entry.clientStat()));
+    }
+
+    private ExpectedReply descendants(ZnodeVersion top) {
+        int count = Math.max(state.below(top.path()).size() - 1, Features.below(top.path()));
+        return ExpectedReply.of(new Response.Count(count));
     }
 
     private ExpectedReply ephemerals(@Nullable String prefix) {

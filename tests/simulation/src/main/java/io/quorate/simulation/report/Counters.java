@@ -1,6 +1,5 @@
 package io.quorate.simulation.report;
 
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,9 +22,7 @@ public final class Counters {
 
     /// Adds all counters of `other`.
     public void add(Counters other) {
-        for (Map.Entry<String, Long> entry : other.counts.entrySet()) {
-            count(entry.getKey(), entry.getValue());
-        }
+        other.counts.forEach(this::count);
     }
 
     /// A copy, sorted by name.

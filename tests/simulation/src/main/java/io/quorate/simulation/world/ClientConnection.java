@@ -23,17 +23,19 @@ final class ClientConnection implements ClientNetwork.Connection {
     private boolean closed;
 
     ClientConnection(
-            Machine machine, ConnectionId id, String address, Channels channels, ClientNetwork.Listener listener) {
+            Machine machine,
+            ConnectionId id,
+            String address,
+            Channel up,
+            Channel down,
+            ClientNetwork.Listener listener) {
         this.machine = machine;
         this.id = id;
         this.address = address;
-        this.up = channels.up();
-        this.down = channels.down();
+        this.up = up;
+        this.down = down;
         this.listener = listener;
     }
-
-    /// The two directions, seen from the client.
-    record Channels(Channel up, Channel down) {}
 
     ConnectionId id() {
         return id;

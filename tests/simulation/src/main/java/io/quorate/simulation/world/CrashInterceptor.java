@@ -3,6 +3,7 @@ package io.quorate.simulation.world;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -48,7 +49,7 @@ final class CrashInterceptor implements Interceptor {
         armed.remove(server.id());
         if (set.moment() == CUT_OFF) {
             world.count("cut off at " + set.point());
-            cutOff(world.machine(server.id()));
+            world.partition(List.of(world.machine(server.id())));
             return Decision.PASS;
         }
         String place = set.moment() == 0 ? "before" : set.moment() == 1 ? "after" : "on disk after";
@@ -58,14 +59,5 @@ final class CrashInterceptor implements Interceptor {
             return Decision.PASS;
         }
         return set.moment() == 0 ? Decision.KILL_BEFORE : Decision.KILL_AFTER;
-    }
-
-    private void cutOff(Machine machine) {
-        for (Machine other : world.machines()) {
-            if (other != machine) {
-                world.path(machine, other).cut();
-                world.path(other, machine).cut();
-            }
-        }
     }
 }

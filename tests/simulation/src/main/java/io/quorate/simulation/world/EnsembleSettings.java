@@ -38,61 +38,6 @@ public record EnsembleSettings(
         ZooKeeperPeers others,
         Membership membership,
         long bytesPerSecond) {
-    /// For an ensemble with fixed membership.
-    public EnsembleSettings(
-            int servers,
-            int tickMillis,
-            int initLimitTicks,
-            int syncLimitTicks,
-            int snapCount,
-            long snapSizeBytes,
-            EpochLimits epoch,
-            int recentTxns,
-            int latencyMicros,
-            int flushMicros,
-            ServiceSettings service,
-            boolean extensions,
-            StorageSettings storage,
-            ZooKeeperPeers others) {
-        this(
-                servers,
-                tickMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                snapCount,
-                snapSizeBytes,
-                epoch,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                service,
-                extensions,
-                storage,
-                others,
-                Membership.FIXED,
-                0);
-    }
-
-    /// A copy with another membership.
-    public EnsembleSettings with(Membership members) {
-        return new EnsembleSettings(
-                servers,
-                tickMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                snapCount,
-                snapSizeBytes,
-                epoch,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                service,
-                extensions,
-                storage,
-                others,
-                members,
-                bytesPerSecond);
-    }
 
     /// The number of voters, observers and spare machines.
     public int machines() {
@@ -102,96 +47,6 @@ public record EnsembleSettings(
     /// Whether one server runs without elections.
     public boolean standalone() {
         return machines() == 1 && !membership.reconfigurable();
-    }
-
-    /// A copy with other limits for the bytes between snapshots and for the txns in an epoch.
-    public EnsembleSettings with(long bytesBetweenSnapshots, EpochLimits epochLimits) {
-        return new EnsembleSettings(
-                servers,
-                tickMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                snapCount,
-                bytesBetweenSnapshots,
-                epochLimits,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                service,
-                extensions,
-                storage,
-                others,
-                membership,
-                bytesPerSecond);
-    }
-
-    /// A copy for mixed ensembles: without local sessions, extension operations and reconfiguration.
-    public EnsembleSettings forMixedEnsemble() {
-        ServiceSettings plain = new ServiceSettings(
-                true,
-                service.linearizableReads(),
-                service.watchHistoryBytes(),
-                NewSessions.GLOBAL,
-                service.readOnlyMode());
-        return new EnsembleSettings(
-                servers,
-                tickMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                snapCount,
-                snapSizeBytes,
-                epoch,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                plain,
-                false,
-                storage,
-                others,
-                Membership.FIXED,
-                bytesPerSecond);
-    }
-
-    /// A copy in which some servers are ZooKeeper models.
-    public EnsembleSettings with(ZooKeeperPeers peers) {
-        return new EnsembleSettings(
-                servers,
-                tickMillis,
-                initLimitTicks,
-                syncLimitTicks,
-                snapCount,
-                snapSizeBytes,
-                epoch,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                service,
-                extensions,
-                storage,
-                peers,
-                membership,
-                bytesPerSecond);
-    }
-
-    /// A copy with limited bandwidth between servers, and with another `initLimit` and `syncLimit`.
-    public EnsembleSettings with(long bandwidth, int initLimit, int syncLimit) {
-        return new EnsembleSettings(
-                servers,
-                tickMillis,
-                initLimit,
-                syncLimit,
-                snapCount,
-                snapSizeBytes,
-                epoch,
-                recentTxns,
-                latencyMicros,
-                flushMicros,
-                service,
-                extensions,
-                storage,
-                others,
-                membership,
-                bandwidth);
     }
 
     /// ZooKeeper's default.
@@ -209,23 +64,49 @@ public record EnsembleSettings(
         return 20 * tickMillis;
     }
 
-    /// A typical ZooKeeper setup on a local network.
-    public static EnsembleSettings typical(int servers) {
-        StorageSettings storage = new StorageSettings(4096, 0, true, 500, 1 << 20, true, true, false);
-        return new EnsembleSettings(
-                servers,
-                2000,
-                10,
-                5,
-                1000,
-                0,
-                EpochLimits.DEFAULT,
-                500,
-                300,
-                2000,
-                ServiceSettings.DEFAULT,
-                false,
-                storage,
-                ZooKeeperPeers.NONE);
+    /// Settings that can still be changed. The defaults are a typical ZooKeeper setup on a local network.
+    public static final class Builder {
+        public int servers;
+        public int tickMillis = 2000;
+        public int initLimitTicks = 10;
+        public int syncLimitTicks = 5;
+        public int snapCount = 1000;
+        public long snapSizeBytes;
+        public EpochLimits epoch = EpochLimits.DEFAULT;
+        public int recentTxns = 500;
+        public int latencyMicros = 300;
+        public int flushMicros = 2000;
+        public boolean linearizableReads;
+        public int watchHistoryBytes = 10_000;
+        public NewSessions newSessions = NewSessions.GLOBAL;
+        public boolean readOnlyMode;
+        public boolean extensions;
+        public long preallocBytes = 4096;
+        public long logSizeLimitBytes;
+        public int maxRecordBytes = 1 << 20;
+        public ZooKeeperPeers others = ZooKeeperPeers.NONE;
+        public Membership membership = Membership.FIXED;
+        public long bytesPerSecond;
+
+        public EnsembleSettings build() {
+            return new EnsembleSettings(
+                    servers,
+                    tickMillis,
+                    initLimitTicks,
+                    syncLimitTicks,
+                    snapCount,
+                    snapSizeBytes,
+                    epoch,
+                    recentTxns,
+                    latencyMicros,
+                    flushMicros,
+                    new ServiceSettings(true, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode),
+                    extensions,
+                    new StorageSettings(
+                            preallocBytes, logSizeLimitBytes, true, recentTxns, maxRecordBytes, true, true, false),
+                    others,
+                    membership,
+                    bytesPerSecond);
+        }
     }
 }

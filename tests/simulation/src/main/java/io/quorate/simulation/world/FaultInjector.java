@@ -112,14 +112,7 @@ public final class FaultInjector {
     /// Blocks traffic between the given servers and all others.
     public void partition(List<Integer> servers) {
         world.count("fault: partition");
-        List<Machine> side = servers.stream().map(this::machine).toList();
-        for (Machine one : world.machines()) {
-            for (Machine other : world.machines()) {
-                if (side.contains(one) != side.contains(other)) {
-                    world.path(one, other).cut();
-                }
-            }
-        }
+        world.partition(servers.stream().map(this::machine).toList());
     }
 
     /// Ends all partitions and slowdowns of the network.

@@ -37,8 +37,6 @@ public interface ForeignServer {
 
     /// Decides which servers are not Quorate.
     interface Factory {
-        /// All servers are Quorate.
-        Factory NONE = (_, _) -> null;
 
         /// Returns null for a Quorate server.
         @Nullable

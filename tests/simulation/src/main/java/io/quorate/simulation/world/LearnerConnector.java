@@ -2,7 +2,6 @@ package io.quorate.simulation.world;
 
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
-import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.zab.quorum.Member;
@@ -45,36 +44,11 @@ final class LearnerConnector {
         return true;
     }
 
-    void startConnecting(ServerProcess learner, Effect.ConnectToLeader startConnecting) {
-        begin(
-                learner,
-                new Request(
-                        startConnecting.link(),
-                        startConnecting.leader(),
-                        false,
-                        untilNanos(startConnecting.timeoutMillis())));
-    }
-
-    void startConnecting(ServerProcess learner, Effect.ConnectToObserverMaster startConnecting) {
-        begin(
-                learner,
-                new Request(
-                        startConnecting.link(),
-                        startConnecting.master(),
-                        true,
-                        untilNanos(startConnecting.timeoutMillis())));
-    }
-
-    private long untilNanos(long timeoutMillis) {
-        return world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    }
-
-    private void begin(ServerProcess learner, Request request) {
+    void startConnecting(ServerProcess learner, LinkId link, ServerId to, boolean observes, long timeoutMillis) {
+        long untilNanos = world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         Member leader = Invariant.requireNonNull(
-                learner.configurations().member(request.to()),
-                "cannot connect to server %s: its address is unknown",
-                request.to());
-        attempt(learner, request, leader);
+                learner.configurations().member(to), "cannot connect to server %s: its address is unknown", to);
+        attempt(learner, new Request(link, to, observes, untilNanos), leader);
     }
 
     void cancel(ServerProcess learner, LinkId link) {

@@ -61,14 +61,9 @@ final class LogTransfer {
     }
 
     private void resume() {
-        if (stopped || sender.isStopped()) {
-            return;
+        if (!stopped && sender.canRunNow(this::resume)) {
+            sender.useDisk(this::sendNext);
         }
-        if (sender.isFrozen()) {
-            world.scheduler().at(sender.frozenUntilNanos(), this::resume);
-            return;
-        }
-        sender.useDisk(this::sendNext);
     }
 
     private void sendNext() {

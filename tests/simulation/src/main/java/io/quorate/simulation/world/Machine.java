@@ -386,11 +386,6 @@ public final class Machine implements ServerView {
         }
     }
 
-    /// Whether the disk may be unusable because of injected damage.
-    public boolean isDamaged() {
-        return damaged;
-    }
-
     /// Whether the disk holds a history: it is neither damaged nor wiped, or the server has caught up since.
     boolean hasHistory() {
         return !damaged && !wiped;

@@ -19,14 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// @param groups the number of weighted voting groups; 0 for a simple majority
 public record Membership(boolean reconfigurable, int observers, int spares, boolean observerMasters, int groups) {
     /// Only the initial voters, without reconfiguration.
-    public static final Membership FIXED = new Membership(false, 0, 0, 0);
+    public static final Membership FIXED = new Membership(false, 0, 0, false, 0);
 
     private static final int MAX_WEIGHT = 3;
-
-    /// Observers connect to the leader.
-    public Membership(boolean reconfigurable, int observers, int spares, int groups) {
-        this(reconfigurable, observers, spares, false, groups);
-    }
 
     /// The initial configuration.
     EnsembleConfig initialConfig(int voters) {

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /// The connections of one process, to peers and from clients.
 final class ProcessConnections {
@@ -72,11 +71,6 @@ final class ProcessConnections {
 
     List<LinkEnd> links() {
         return List.copyOf(links.values());
-    }
-
-    @Nullable
-    LinkEnd link(LinkId id) {
-        return links.get(id);
     }
 
     void send(LinkId link, PeerMessage message) {

@@ -294,9 +294,17 @@ final class ServerProcess {
         storageThreads.diskRepaired();
     }
 
-    /// When the current pause ends.
-    long frozenUntilNanos() {
-        return frozenUntilNanos;
+    /// Whether the process is running and not paused. If it is paused, schedules `later` for the end of the
+    /// pause.
+    boolean canRunNow(Runnable later) {
+        if (stopped) {
+            return false;
+        }
+        if (isFrozen()) {
+            world.scheduler().at(frozenUntilNanos, later);
+            return false;
+        }
+        return true;
     }
 
     boolean isFrozen() {
@@ -391,9 +399,11 @@ final class ServerProcess {
                 throw new IllegalStateException("the simulation does not support SASL, but a server emits " + effect);
             case Effect.SendNotification(var to, var notification) ->
                 world.elections().sendNotification(machine, to, notification);
-            case Effect.ConnectToLeader dial -> world.links().startConnecting(this, dial);
+            case Effect.ConnectToLeader(var link, var leader, long timeoutMillis) ->
+                world.links().startConnecting(this, link, leader, false, timeoutMillis);
             case Effect.AcceptLearners(boolean open) -> connections.acceptLearners(open);
-            case Effect.ConnectToObserverMaster dial -> world.links().startConnecting(this, dial);
+            case Effect.ConnectToObserverMaster(var link, var master, long timeoutMillis) ->
+                world.links().startConnecting(this, link, master, true, timeoutMillis);
             case Effect.AcceptObservers(boolean open) -> connections.acceptObservers(open);
             case Effect.SendToPeer(var link, var message) -> connections.send(link, message);
             case Effect.SendSnapshot order -> connections.sendSnapshot(order);

@@ -32,9 +32,6 @@ public interface SimulationListener {
     /// A snapshot was written and renamed, or old files were purged.
     default void filesChanged(ServerView server, Zxid newestSnapshot) {}
 
-    /// All faults have ended. From now on the ensemble must recover by itself.
-    default void faultsEnded() {}
-
     /// The run is over, and the ensemble has had enough time to recover.
     default void ended(Iterable<? extends ServerView> servers) {}
 }

@@ -87,24 +87,11 @@ final class StorageThreads {
     }
 
     private void finish(int current) {
-        if (current == completionNumber && canRunNow(() -> finish(current))) {
+        if (current == completionNumber && process.canRunNow(() -> finish(current))) {
             process.useDisk(this::executeBatch);
             busy = false;
             begin();
         }
-    }
-
-    /// Whether the process is running and not paused. If it is paused, schedules `later` for the end of the
-    /// pause.
-    private boolean canRunNow(Runnable later) {
-        if (process.isStopped()) {
-            return false;
-        }
-        if (process.isFrozen()) {
-            world.scheduler().at(process.frozenUntilNanos(), later);
-            return false;
-        }
-        return true;
     }
 
     private void executeBatch() {
@@ -130,7 +117,7 @@ final class StorageThreads {
     }
 
     private void snapshot() {
-        if (!canRunNow(this::snapshot)) {
+        if (!process.canRunNow(this::snapshot)) {
             return;
         }
         Tree tree = snapshots.getFirst();
@@ -191,7 +178,7 @@ final class StorageThreads {
     }
 
     private void scanLogNow(Effect.SearchLog order) {
-        if (canRunNow(() -> scanLogNow(order))) {
+        if (process.canRunNow(() -> scanLogNow(order))) {
             process.useDisk(() -> {
                 Event answer = MissedTxns.scan(log(), order, () -> true);
                 world.count(

@@ -7,6 +7,7 @@ import io.quorate.simulation.report.Counters;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,7 +16,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The simulated world of one run: time, randomness, machines and network. {@link #step} advances it, and
-/// {@link Fate} injects faults.
+/// {@link FaultInjector} injects faults.
 public final class World implements ClientNetwork {
     private final EnsembleSettings setting;
     private final RandomStreams randomStreams;
@@ -157,6 +158,17 @@ public final class World implements ClientNetwork {
         });
     }
 
+    /// Cuts all paths between these machines and the others.
+    void partition(List<Machine> side) {
+        for (Machine one : machines.values()) {
+            for (Machine other : machines.values()) {
+                if (side.contains(one) != side.contains(other)) {
+                    path(one, other).cut();
+                }
+            }
+        }
+    }
+
     Collection<NetworkPath> paths() {
         return paths.values();
     }
@@ -165,11 +177,11 @@ public final class World implements ClientNetwork {
     public Connection connect(int client, ServerId server, Listener listener) {
         String near = "c" + client;
         String far = "s" + server;
-        ClientConnection.Channels channels = new ClientConnection.Channels(
-                new Channel(scheduler, path(near, far)), new Channel(scheduler, path(far, near)));
+        Channel up = new Channel(scheduler, path(near, far));
+        Channel down = new Channel(scheduler, path(far, near));
         ConnectionId id = new ConnectionId(++lastConnection);
         ClientConnection wire =
-                new ClientConnection(machine(server), id, "10.0.0." + (client % 250), channels, listener);
+                new ClientConnection(machine(server), id, "10.0.0." + (client % 250), up, down, listener);
         wire.connect();
         return wire;
     }

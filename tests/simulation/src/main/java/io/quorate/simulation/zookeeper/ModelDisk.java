@@ -1,26 +1,33 @@
 package io.quorate.simulation.zookeeper;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.ForeignServer;
+import io.quorate.simulation.world.ServerLogic;
 import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The persistent state of a model: a log, snapshots and two epochs. An executed command is durable at once.
 /// The caller simulates delays, and crashes before a command.
-final class ModelDisk {
+public final class ModelDisk implements ForeignServer {
     private static final int SNAPSHOTS = 4;
 
+    private final ServerId id;
+    private final EnsembleSettings setting;
     private final Set<ZooKeeperBug> bugs;
-    private final int recentTxns;
     private final List<LoggedTxn> log = new ArrayList<>();
     private final TreeMap<Zxid, Tree> snapshots = new TreeMap<>();
     private final List<Tree> pendingSnapshots = new ArrayList<>();
@@ -30,15 +37,27 @@ final class ModelDisk {
     private boolean hasFailed;
     private final List<ZooKeeperBug> triggeredBugs = new ArrayList<>();
 
-    /// @param recentTxns how many recent txns recovery returns
-    ModelDisk(Set<ZooKeeperBug> bugs, int recentTxns) {
-        this.bugs = bugs;
-        this.recentTxns = recentTxns;
+    private ModelDisk(ServerId id, EnsembleSettings setting) {
+        this.id = id;
+        this.setting = setting;
+        this.bugs = setting.others().bugs();
         snapshots.put(Zxid.ZERO, Tree.initial());
     }
 
-    /// The state that a restart recovers.
-    Recovered recovered() {
+    /// Returns null unless the settings mark the server as a ZooKeeper model.
+    public static @Nullable ForeignServer at(ServerId id, EnsembleSettings setting) {
+        return setting.others().has(id.value()) ? new ModelDisk(id, setting) : null;
+    }
+
+    @Override
+    public ServerLogic boot(EnsembleConfig config) {
+        // Unwritten snapshots are lost with the previous process.
+        pendingSnapshots.clear();
+        return new ModelServer(id, setting, config, this);
+    }
+
+    @Override
+    public Recovered recovered() {
         if (snapshots.isEmpty()) {
             return new Recovered(Tree.initial(), List.of(), acceptedEpoch, currentEpoch, false);
         }
@@ -49,7 +68,7 @@ final class ModelDisk {
             recent.add(txn);
         }
         long current = Math.max(currentEpoch, tree.zxid().epoch());
-        List<LoggedTxn> last = recent.subList(Math.max(0, recent.size() - recentTxns), recent.size());
+        List<LoggedTxn> last = recent.subList(Math.max(0, recent.size() - setting.recentTxns()), recent.size());
         return new Recovered(tree, List.copyOf(last), Math.max(acceptedEpoch, current), current, true);
     }
 
@@ -62,8 +81,8 @@ final class ModelDisk {
         return log.stream().anyMatch(txn -> txn.zxid().equals(zxid));
     }
 
-    /// Makes all writes fail, or succeed again.
-    void setFailing(boolean fails) {
+    @Override
+    public void setFailing(boolean fails) {
         failing = fails;
     }
 
@@ -74,11 +93,6 @@ final class ModelDisk {
         return failed;
     }
 
-    /// Drops the pending snapshots.
-    void crash() {
-        pendingSnapshots.clear();
-    }
-
     /// The bugs that were triggered since the last call.
     List<ZooKeeperBug> takeTriggeredBugs() {
         List<ZooKeeperBug> all = List.copyOf(triggeredBugs);
@@ -86,20 +100,22 @@ final class ModelDisk {
         return all;
     }
 
-    void begin(Tree past) {
+    @Override
+    public void setInitialState(Tree past) {
         wipe();
         snapshots.put(past.zxid(), past);
     }
 
-    void wipe() {
+    @Override
+    public void wipe() {
         log.clear();
         snapshots.clear();
         acceptedEpoch = 0;
         currentEpoch = 0;
     }
 
-    /// @return false if the disk failed and the process must exit
-    boolean execute(List<? extends Effect.StorageCommand> orders, Consumer<Event> done) {
+    @Override
+    public boolean execute(List<? extends Effect.StorageCommand> orders, Consumer<Event> done) {
         if (failing) {
             return survivesFailure();
         }
@@ -186,8 +202,8 @@ final class ModelDisk {
         return builder.build(zxid);
     }
 
-    /// @return false if the disk failed and the process must exit
-    boolean writeSnapshot(Tree tree) {
+    @Override
+    public boolean writeSnapshot(Tree tree) {
         if (failing) {
             return survivesFailure();
         }

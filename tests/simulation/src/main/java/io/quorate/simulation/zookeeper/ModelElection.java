@@ -49,10 +49,6 @@ final class ModelElection {
         current = initial;
     }
 
-    ServerState state() {
-        return state;
-    }
-
     /// Null during an election.
     @Nullable
     ServerId leader() {

@@ -4,8 +4,8 @@ import static io.quorate.simulation.checker.ScriptedEnsemble.LEADER;
 import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
 import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
 import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
-import static io.quorate.simulation.checker.ScriptedEnsemble.assertViolates;
 import static io.quorate.simulation.checker.ScriptedEnsemble.down;
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
@@ -134,10 +134,10 @@ class AgreementTest {
         TrackedServer alone = new TrackedServer(ONE, beginning, standalone);
         CommitChecker commits =
                 new CommitChecker(List.of(alone), new ConfigChainChecker(standalone, beginning), beginning);
-        TxnHistory committed = beginning.append(ensemble.txn(1, 1, "/a"), ONE, 0);
+        TxnHistory committed = beginning.append(ensemble.txn(1, 1, "/a"), 0);
         alone.disk().restarted(committed, 1, 1);
         commits.commit(alone, committed);
-        TxnHistory other = beginning.append(ensemble.txn(2, 1, "/b"), ONE, 0);
+        TxnHistory other = beginning.append(ensemble.txn(2, 1, "/b"), 0);
         alone.disk().restarted(other, 2, 2);
         assertViolates("I-PREFIX", () -> commits.commit(alone, other));
     }

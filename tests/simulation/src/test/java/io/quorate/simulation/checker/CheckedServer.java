@@ -73,21 +73,26 @@ final class CheckedServer implements ServerView {
     private long nowNanos = 1_000_000_000L;
     private int xid;
 
-    CheckedServer(int size, Recovered recovered, int snapCount) {
+    CheckedServer(int size, Recovered recovered) {
         this.size = size;
         checker = new StateChecker(reference, new SplittableRandom(1), _ -> onDisk, TICK_MILLIS);
-        replica = replica(recovered, snapCount);
+        replica = replica(recovered);
     }
 
     /// A standalone server that has just started.
     static CheckedServer alone() {
+        return started(1);
+    }
+
+    /// A new server of an ensemble of this size.
+    static CheckedServer started(int size) {
         Recovered nothing = new Recovered(Tree.initial(), List.of(), 0, 0, true);
-        CheckedServer server = new CheckedServer(1, nothing, 100);
+        CheckedServer server = new CheckedServer(size, nothing);
         server.start(nothing);
         return server;
     }
 
-    private Replica replica(Recovered recovered, int snapCount) {
+    private Replica replica(Recovered recovered) {
         SortedMap<ServerId, Member> members = new TreeMap<>();
         for (long i = 1; i <= size; i++) {
             members.put(new ServerId(i), new Member(new ServerId(i), "127.0.0.1", 0, 0, Member.Role.PARTICIPANT, null));
@@ -101,7 +106,7 @@ final class CheckedServer implements ServerView {
                 PeerLimits.DEFAULT,
                 2 * TICK_MILLIS,
                 20 * TICK_MILLIS,
-                SnapshotLimits.txns(snapCount),
+                SnapshotLimits.txns(100),
                 500,
                 WriteContext.DEFAULT_MAX_TXN_BYTES,
                 ServiceSettings.DEFAULT,
@@ -155,7 +160,7 @@ final class CheckedServer implements ServerView {
 
     /// From now on, the checker sees this tree instead of the real one.
     void showTree(Tree tree) {
-        shown = replica(new Recovered(tree, List.of(), 1, 1, true), 100);
+        shown = replica(new Recovered(tree, List.of(), 1, 1, true));
     }
 
     // ---- steps
@@ -206,13 +211,8 @@ final class CheckedServer implements ServerView {
         if (!(effect instanceof Effect.StorageCommand order)) {
             return;
         }
-        if (order instanceof Effect.SaveConfigurations || order instanceof Effect.SavePeerTxnLimits) {
-            // These commands have no result event.
-            return;
-        }
         Event answer = switch (order) {
-            case Effect.SaveConfigurations _, Effect.SavePeerTxnLimits _ ->
-                throw new AssertionError("dealt with above");
+            case Effect.SaveConfigurations _, Effect.SavePeerTxnLimits _ -> null;
             case Effect.Append(LoggedTxn txn) -> new Event.LogFlushed(txn.zxid());
             case Effect.SaveEpochs(long accepted, long current) -> new Event.EpochsSaved(accepted, current);
             case Effect.InstallSnapshot(Tree tree) -> new Event.SnapshotInstalled(tree.zxid());
@@ -220,6 +220,10 @@ final class CheckedServer implements ServerView {
             case Effect.TakeSnapshot(Tree tree) -> new Event.SnapshotTaken(tree.zxid());
             case Effect.TruncateLog(Zxid zxid) -> new Event.TruncationRefused(zxid);
         };
+        if (answer == null) {
+            // The command has no result event.
+            return;
+        }
         checker.stored(this, answer);
         step(answer);
         if (effect instanceof Effect.TakeSnapshot(Tree tree)) {

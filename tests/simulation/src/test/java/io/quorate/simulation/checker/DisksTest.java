@@ -4,7 +4,8 @@ import static io.quorate.simulation.checker.ScriptedEnsemble.LEADER;
 import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
 import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
 import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
-import static io.quorate.simulation.checker.ScriptedEnsemble.assertViolates;
+import static io.quorate.simulation.checker.Txns.replayed;
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.PeerMessage;
@@ -19,18 +20,15 @@ import org.junit.jupiter.api.Test;
 class DisksTest {
     private final ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
 
-    private Tree after(LoggedTxn... txns) {
-        Tree tree = Tree.initial();
-        for (LoggedTxn txn : txns) {
-            tree = tree.apply(txn.header(), txn.txn()).tree();
-        }
-        return tree;
+    private LoggedTxn proposeToOne(long counter) {
+        LoggedTxn txn = ensemble.propose(1, counter);
+        ensemble.receiveProposal(ONE, txn);
+        return txn;
     }
 
     @Test
     void aFollowerAcknowledgesOnlyWhatIsOnItsDisk() {
-        LoggedTxn txn = ensemble.propose(1, 1);
-        ensemble.receiveProposal(ONE, txn);
+        LoggedTxn txn = proposeToOne(1);
         assertViolates("I-DURABLE", () -> ensemble.sendToLeader(ONE, new PeerMessage.Ack(txn.zxid())));
     }
 
@@ -44,26 +42,23 @@ class DisksTest {
 
     @Test
     void pendingTxnsMaySurviveACrash() {
-        LoggedTxn first = ensemble.propose(1, 1);
-        LoggedTxn second = ensemble.propose(1, 2);
-        LoggedTxn third = ensemble.propose(1, 3);
-        for (LoggedTxn txn : List.of(first, second, third)) {
-            ensemble.receiveProposal(ONE, txn);
-        }
+        LoggedTxn first = proposeToOne(1);
+        LoggedTxn second = proposeToOne(2);
+        LoggedTxn third = proposeToOne(3);
         ensemble.flush(ONE, first);
         ensemble.crash(ONE);
-        ensemble.recover(ONE, after(first, second), 1, 1);
+        ensemble.recover(ONE, replayed(first, second), 1, 1);
         assertThat(ensemble.counters.get("recovery including pending writes")).isEqualTo(1);
         ensemble.crash(ONE);
-        assertViolates("I-RECOVERY", () -> ensemble.recover(ONE, after(first, second, third), 1, 1));
-        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, after(first), 1, 1));
+        assertViolates("I-RECOVERY", () -> ensemble.recover(ONE, replayed(first, second, third), 1, 1));
+        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, replayed(first), 1, 1));
     }
 
     @Test
     void onlyProposedTxnsAreRecovered() {
         LoggedTxn strange = ensemble.txn(1, 1, "/a");
         ensemble.crash(ONE);
-        assertViolates("I-INTEGRITY", () -> ensemble.recover(ONE, after(strange), 1, 1));
+        assertViolates("I-INTEGRITY", () -> ensemble.recover(ONE, replayed(strange), 1, 1));
     }
 
     @Test
@@ -71,7 +66,7 @@ class DisksTest {
         LoggedTxn other = ensemble.txn(1, 1, "/other");
         ensemble.write(1, 1);
         ensemble.crash(ONE);
-        assertViolates("I-PREFIX", () -> ensemble.recover(ONE, after(other), 1, 1));
+        assertViolates("I-PREFIX", () -> ensemble.recover(ONE, replayed(other), 1, 1));
     }
 
     @Test
@@ -83,7 +78,7 @@ class DisksTest {
         assertViolates(
                 "I-LOG-CONTIGUOUS",
                 () -> ensemble.checker.started(
-                        ONE, new Recovered(after(first, second, third), List.of(first, third), 1, 1, true)));
+                        ONE, new Recovered(replayed(first, second, third), List.of(first, third), 1, 1, true)));
     }
 
     @Test
@@ -113,41 +108,36 @@ class DisksTest {
 
     @Test
     void anInterruptedTruncationMayBePartial() {
-        LoggedTxn first = ensemble.propose(1, 1);
-        LoggedTxn second = ensemble.propose(1, 2);
-        LoggedTxn third = ensemble.propose(1, 3);
-        for (LoggedTxn txn : List.of(first, second, third)) {
-            ensemble.receiveProposal(ONE, txn);
-        }
+        LoggedTxn first = proposeToOne(1);
+        LoggedTxn second = proposeToOne(2);
+        LoggedTxn third = proposeToOne(3);
         ensemble.flush(ONE, third);
         ensemble.emit(ONE, new Effect.TruncateLog(first.zxid()));
         ensemble.crash(ONE);
-        ensemble.recover(ONE, after(first, second), 1, 1);
+        ensemble.recover(ONE, replayed(first, second), 1, 1);
         assertThat(ensemble.counters.get("recovery of a truncated or replaced history"))
                 .isEqualTo(1);
     }
 
     @Test
     void truncatedTxnsDoNotReappear() {
-        LoggedTxn first = ensemble.propose(1, 1);
-        ensemble.receiveProposal(ONE, first);
+        LoggedTxn first = proposeToOne(1);
         ensemble.flush(ONE, first);
         ensemble.emit(ONE, new Effect.TruncateLog(Tree.initial().zxid()));
         ensemble.checker.stored(ONE, new Event.LogTruncated(Tree.initial(), List.of()));
         assertThat(ensemble.counters.get("proposal dropped")).isEqualTo(1);
         ensemble.crash(ONE);
-        assertViolates("I-RECOVERY", () -> ensemble.recover(ONE, after(first), 1, 1));
+        assertViolates("I-RECOVERY", () -> ensemble.recover(ONE, replayed(first), 1, 1));
     }
 
     @Test
     void aRefusedTruncationChangesNothing() {
-        LoggedTxn first = ensemble.propose(1, 1);
-        ensemble.receiveProposal(ONE, first);
+        LoggedTxn first = proposeToOne(1);
         ensemble.flush(ONE, first);
         ensemble.emit(ONE, new Effect.TruncateLog(Tree.initial().zxid()));
         ensemble.checker.stored(ONE, new Event.TruncationRefused(Tree.initial().zxid()));
         ensemble.crash(ONE);
-        ensemble.recover(ONE, after(first), 1, 1);
+        ensemble.recover(ONE, replayed(first), 1, 1);
         assertThat(ensemble.counters.get("recovery of the durable history")).isPositive();
     }
 
@@ -155,9 +145,9 @@ class DisksTest {
     void aSnapshotFromTheLeaderReplacesAllOrNothing() {
         LoggedTxn first = ensemble.writeWithoutOne(1, 1);
         ensemble.emit(ONE, new Effect.CloseLink(UP));
-        ensemble.emit(ONE, new Effect.InstallSnapshot(after(first)));
+        ensemble.emit(ONE, new Effect.InstallSnapshot(replayed(first)));
         ensemble.crash(ONE);
-        ensemble.recover(ONE, after(first), 1, 1);
+        ensemble.recover(ONE, replayed(first), 1, 1);
         assertThat(ensemble.counters.get("recovery including pending writes")).isEqualTo(1);
     }
 
@@ -185,8 +175,8 @@ class DisksTest {
         ensemble.crash(ONE);
         ensemble.checker.damaged(ONE);
         assertViolates("I-DURABLE", () -> ensemble.recover(ONE, Tree.initial(), 3, 1));
-        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, after(first, second), 2, 1));
-        ensemble.recover(ONE, after(first), 3, 1);
+        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, replayed(first, second), 2, 1));
+        ensemble.recover(ONE, replayed(first), 3, 1);
     }
 
     @Test

@@ -4,8 +4,8 @@ import static io.quorate.simulation.checker.ScriptedEnsemble.LEADER;
 import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
 import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
 import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
-import static io.quorate.simulation.checker.ScriptedEnsemble.assertViolates;
 import static io.quorate.simulation.checker.ScriptedEnsemble.down;
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
@@ -21,6 +21,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class EpochsTest {
+    private final ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+
     private static Effect vote(ServerId of, Zxid zxid, long epoch) {
         return new Effect.SendNotification(
                 TWO, new ElectionNotification(ServerState.LOOKING, new Vote(of, zxid, 1, epoch), 2, ""));
@@ -28,7 +30,6 @@ class EpochsTest {
 
     @Test
     void oneEpochAfterTheOtherIsInOrder() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         ensemble.write(1, 1);
         ensemble.write(1, 2);
         ensemble.startElection();
@@ -41,55 +42,51 @@ class EpochsTest {
 
     @Test
     void aSecondLeaderOfAnEpochIsFoundWhenItClaimsIt() {
-        ScriptedEnsemble ensemble = new ScriptedEnsemble();
-        ensemble.connect(TWO);
-        ensemble.acceptEpoch(LEADER, 1);
-        ensemble.acceptEpoch(TWO, 1);
-        ensemble.save(LEADER, 1, 1);
-        ensemble.emit(ONE, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
-        ensemble.save(ONE, 1, 0);
-        assertViolates("I-ONE-LEADER", () -> ensemble.save(ONE, 1, 1));
+        ScriptedEnsemble fresh = new ScriptedEnsemble();
+        fresh.connect(TWO);
+        fresh.acceptEpoch(LEADER, 1);
+        fresh.acceptEpoch(TWO, 1);
+        fresh.save(LEADER, 1, 1);
+        fresh.emit(ONE, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
+        fresh.save(ONE, 1, 0);
+        assertViolates("I-ONE-LEADER", () -> fresh.save(ONE, 1, 1));
     }
 
     @Test
     void aSecondLeaderOfAnEpochIsFoundWhenItIsEstablished() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         assertViolates("I-ONE-LEADER", () -> ensemble.establish(ONE));
     }
 
     @Test
     void epochsOnDiskDoNotGoBack() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         assertViolates("I-EPOCH-PROMISE", () -> ensemble.save(ONE, 0, 0));
     }
 
     @Test
     void theCurrentEpochIsAPromisedOne() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         assertViolates("I-EPOCH-PROMISE", () -> ensemble.save(ONE, 1, 2));
     }
 
     @Test
     void acceptedEpochIsDurableBeforeAckEpoch() {
-        ScriptedEnsemble ensemble = new ScriptedEnsemble();
-        ensemble.connect(ONE);
-        ensemble.acceptEpoch(LEADER, 1);
-        ensemble.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000));
+        ScriptedEnsemble fresh = new ScriptedEnsemble();
+        fresh.connect(ONE);
+        fresh.acceptEpoch(LEADER, 1);
+        fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000));
         assertViolates(
                 "I-EPOCH-PROMISE",
-                () -> ensemble.sendToLeader(ONE, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
+                () -> fresh.sendToLeader(ONE, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
     }
 
     @Test
     void aLeaderPromisesItsOwnEpochFirst() {
-        ScriptedEnsemble ensemble = new ScriptedEnsemble();
-        ensemble.connect(ONE);
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000)));
+        ScriptedEnsemble fresh = new ScriptedEnsemble();
+        fresh.connect(ONE);
+        assertViolates("I-EPOCH-PROMISE", () -> fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000)));
     }
 
     @Test
     void aVoteNamesTheEpochOnDisk() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         ensemble.startElection();
         ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 1));
         assertViolates("I-EPOCH-PROMISE", () -> ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 2)));
@@ -97,7 +94,6 @@ class EpochsTest {
 
     @Test
     void aVoteNamesTheEndOfTheHistoryOnDisk() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.receiveProposal(ONE, txn);
         ensemble.startElection();
@@ -106,19 +102,18 @@ class EpochsTest {
 
     @Test
     void anEpochIsAcceptedOnce() {
-        ScriptedEnsemble ensemble = new ScriptedEnsemble();
-        ensemble.connect(ONE);
-        ensemble.acceptEpoch(LEADER, 1);
-        ensemble.acceptEpoch(ONE, 1);
+        ScriptedEnsemble fresh = new ScriptedEnsemble();
+        fresh.connect(ONE);
+        fresh.acceptEpoch(LEADER, 1);
+        fresh.acceptEpoch(ONE, 1);
         assertViolates(
                 "I-EPOCH-FENCE",
-                () -> ensemble.emit(
+                () -> fresh.emit(
                         ONE, new Effect.SendToPeer(UP, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)))));
     }
 
     @Test
     void proposalsOfAnOlderEpochAreNotAcknowledged() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.receiveProposal(ONE, txn);
         ensemble.flush(ONE, txn);
@@ -138,17 +133,16 @@ class EpochsTest {
 
     @Test
     void aLeaderMayNotHavePromisedALaterEpoch() {
-        ScriptedEnsemble ensemble = new ScriptedEnsemble();
-        ensemble.connect(ONE);
-        ensemble.acceptEpoch(LEADER, 1);
-        ensemble.acceptEpoch(ONE, 1);
-        ensemble.save(LEADER, 1, 1);
-        ensemble.save(LEADER, 2, 1);
-        assertViolates("I-EPOCH-FENCE", () -> ensemble.establish(LEADER));
+        ScriptedEnsemble fresh = new ScriptedEnsemble();
+        fresh.connect(ONE);
+        fresh.acceptEpoch(LEADER, 1);
+        fresh.acceptEpoch(ONE, 1);
+        fresh.save(LEADER, 1, 1);
+        fresh.save(LEADER, 2, 1);
+        assertViolates("I-EPOCH-FENCE", () -> fresh.establish(LEADER));
     }
 
-    private static ScriptedEnsemble withAStragglerInEpochTwo() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+    private void withAStragglerInEpochTwo() {
         ensemble.writeWithoutOne(1, 1);
         ensemble.startElection();
         ensemble.connect(ONE);
@@ -157,12 +151,11 @@ class EpochsTest {
         ensemble.save(LEADER, 2, 2);
         ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         ensemble.sendDiffAndNewLeader(ONE, 2);
-        return ensemble;
     }
 
     @Test
     void aFollowerAcknowledgesTheLeadersHistoryOnlyIfItHasIt() {
-        ScriptedEnsemble ensemble = withAStragglerInEpochTwo();
+        withAStragglerInEpochTwo();
         assertViolates(
                 "I-INITIAL-HISTORY",
                 () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(2)))));
@@ -170,48 +163,45 @@ class EpochsTest {
 
     @Test
     void aFollowerEntersAnEpochOnlyWithItsHistory() {
-        ScriptedEnsemble ensemble = withAStragglerInEpochTwo();
+        withAStragglerInEpochTwo();
         assertViolates("I-EPOCH-HISTORY", () -> ensemble.save(ONE, 2, 2));
     }
 
     @Test
     void aFollowerAcknowledgesTheLeadersHistoryOnlyOnceItsEpochIsOnDisk() {
-        ScriptedEnsemble ensemble = new ScriptedEnsemble();
-        ensemble.connect(ONE);
-        ensemble.acceptEpoch(LEADER, 1);
-        ensemble.acceptEpoch(ONE, 1);
-        ensemble.save(LEADER, 1, 1);
-        ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
-        ensemble.sendDiffAndNewLeader(ONE, 1);
+        ScriptedEnsemble fresh = new ScriptedEnsemble();
+        fresh.connect(ONE);
+        fresh.acceptEpoch(LEADER, 1);
+        fresh.acceptEpoch(ONE, 1);
+        fresh.save(LEADER, 1, 1);
+        fresh.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
+        fresh.sendDiffAndNewLeader(ONE, 1);
         assertViolates(
                 "I-INITIAL-HISTORY",
-                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(1)))));
+                () -> fresh.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(1)))));
     }
 
     @Test
     void aLeaderThatLacksWhatClientsHaveSeenIsFound() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         LoggedTxn txn = ensemble.writeWithoutOne(1, 1);
         ensemble.emit(LEADER, Replies.ok(txn.zxid()));
-        lead(ensemble, ONE);
+        lead(ONE);
         assertViolates("I-PRIMARY-INTEGRITY", () -> ensemble.establish(ONE));
     }
 
     @Test
     void aLeaderThatLacksWhatIsCommittedIsFound() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         ensemble.writeWithoutOne(1, 1);
-        lead(ensemble, ONE);
+        lead(ONE);
         assertViolates("I-DURABLE", () -> ensemble.establish(ONE));
     }
 
     /// A quorum's ACKs may reach a leader after that quorum has moved on to another leader.
     @Test
     void aLeaderMayBeEstablishedAfterTheNext() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         ensemble.write(1, 1);
-        lead(ensemble, ONE);
-        nextEpochWithout(ensemble, ONE);
+        lead(ONE);
+        nextEpochWithoutOne();
         ensemble.establish(ONE);
         assertThat(ensemble.checker.epochCount()).isEqualTo(3);
         assertThat(ensemble.checker.lastCommitted()).isEqualTo(Zxid.of(3, 1));
@@ -219,16 +209,14 @@ class EpochsTest {
 
     @Test
     void aLeaderThatIsEstablishedAfterTheNextLacksNothingOfEarlierEpochs() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         ensemble.writeWithoutOne(1, 1);
-        lead(ensemble, ONE);
-        nextEpochWithout(ensemble, ONE);
+        lead(ONE);
+        nextEpochWithoutOne();
         assertViolates("I-DURABLE", () -> ensemble.establish(ONE));
     }
 
     /// The other two servers establish epoch 3 and commit a txn.
-    private static void nextEpochWithout(ScriptedEnsemble ensemble, ServerId server) {
-        assertThat(server).isEqualTo(ONE);
+    private void nextEpochWithoutOne() {
         ensemble.connect(TWO);
         ensemble.save(LEADER, 3, 1);
         ensemble.sendToFollower(TWO, new PeerMessage.LeaderInfo(3, ScriptedEnsemble.PROTOCOL));
@@ -248,7 +236,7 @@ class EpochsTest {
         ensemble.emit(LEADER, new Effect.SendToPeer(down(TWO), new PeerMessage.Commit(txn.zxid())));
     }
 
-    private static void lead(ScriptedEnsemble ensemble, ServerId server) {
+    private void lead(ServerId server) {
         ensemble.startElection();
         ensemble.emit(server, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         ensemble.save(server, 2, 1);
@@ -257,7 +245,6 @@ class EpochsTest {
 
     @Test
     void onlyAnEstablishedLeaderProposes() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         ensemble.startElection();
         ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         assertViolates(
@@ -270,7 +257,6 @@ class EpochsTest {
 
     @Test
     void anUnrequestedStorageResultIsFound() {
-        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
         assertViolates("I-DURABLE", () -> ensemble.checker.stored(ONE, new Event.EpochsSaved(1, 1)));
     }
 }

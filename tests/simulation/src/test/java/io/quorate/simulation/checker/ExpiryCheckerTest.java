@@ -1,6 +1,6 @@
 package io.quorate.simulation.checker;
 
-import static io.quorate.simulation.checker.SessionCheckerTest.assertViolates;
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -31,6 +31,8 @@ class ExpiryCheckerTest {
     private static final Event ANY = new Event.ClientDisconnected(new ConnectionId(99));
 
     private final CheckedServer leader = CheckedServer.alone();
+    /// The link on which the follower has connected to its leader.
+    private LinkId link = new LinkId(0);
 
     private SessionId connected() {
         leader.connect(1);
@@ -103,9 +105,7 @@ class ExpiryCheckerTest {
 
     @Test
     void onlyALeaderEndsSessions() {
-        Recovered nothing = new Recovered(Tree.initial(), List.of(), 0, 0, true);
-        CheckedServer looking = new CheckedServer(3, nothing, 100);
-        looking.start(nothing);
+        CheckedServer looking = CheckedServer.started(3);
         Effect end = new Effect.SessionExpired(Txns.SESSION, CheckedServer.TIMEOUT_MILLIS);
         assertViolates("I-SESSION-EXPIRY", () -> looking.checker.stepped(looking, ANY, List.of(end)));
     }
@@ -115,7 +115,7 @@ class ExpiryCheckerTest {
         Txns txns = new Txns();
         LoggedTxn begin = txns.next(Txns.begin());
         Recovered recovered = new Recovered(txns.tree(), List.of(begin), 1, 1, true);
-        CheckedServer newLeader = new CheckedServer(1, recovered, 100);
+        CheckedServer newLeader = new CheckedServer(1, recovered);
         newLeader.checker.commit(begin);
         newLeader.start(recovered);
         newLeader.pass(CheckedServer.TIMEOUT_MILLIS - 20);
@@ -137,23 +137,21 @@ class ExpiryCheckerTest {
 
     // ---- followers
 
-    private static CheckedServer follower(LinkId[] link) {
-        Recovered nothing = new Recovered(Tree.initial(), List.of(), 0, 0, true);
-        CheckedServer follower = new CheckedServer(3, nothing, 100);
-        follower.start(nothing);
+    private CheckedServer follower() {
+        CheckedServer follower = CheckedServer.started(3);
         Vote vote = new Vote(new ServerId(3), Zxid.ZERO, 1, 0);
         follower.step(notification(2, ServerState.FOLLOWING, vote));
         follower.step(notification(3, ServerState.LEADING, vote));
         for (Effect effect : follower.lastEffects) {
             if (effect instanceof Effect.ConnectToLeader dial) {
-                link[0] = dial.link();
+                link = dial.link();
             }
         }
-        follower.step(new Event.LeaderConnected(link[0]));
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.LeaderInfo(1, 0x10000)));
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.Diff(Zxid.ZERO)));
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.NewLeader(Zxid.startOf(1), "")));
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.UpToDate()));
+        follower.step(new Event.LeaderConnected(link));
+        follower.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x10000)));
+        follower.step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.ZERO)));
+        follower.step(new Event.FromLeader(link, new PeerMessage.NewLeader(Zxid.startOf(1), "")));
+        follower.step(new Event.FromLeader(link, new PeerMessage.UpToDate()));
         assertThat(follower.status().serving()).isTrue();
         return follower;
     }
@@ -162,24 +160,23 @@ class ExpiryCheckerTest {
         return new Event.NotificationReceived(new ServerId(from), new ElectionNotification(state, vote, 2, ""));
     }
 
-    private static CheckedServer followerWithAClient(LinkId[] link) {
-        CheckedServer follower = follower(link);
+    private CheckedServer followerWithAClient() {
+        CheckedServer follower = follower();
         LoggedTxn begin = new Txns().next(Txns.begin());
         follower.checker.commit(begin);
         follower.reportsCommits = false;
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.Proposal(begin)));
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.Commit(begin.zxid())));
+        follower.step(new Event.FromLeader(link, new PeerMessage.Proposal(begin)));
+        follower.step(new Event.FromLeader(link, new PeerMessage.Commit(begin.zxid())));
         follower.resume(1, Txns.SESSION);
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.Revalidated(Txns.SESSION, true)));
+        follower.step(new Event.FromLeader(link, new PeerMessage.Revalidated(Txns.SESSION, true)));
         follower.ping(1);
         return follower;
     }
 
     @Test
     void aFollowerReportsActiveSessions() {
-        LinkId[] link = new LinkId[1];
-        CheckedServer follower = followerWithAClient(link);
-        follower.step(new Event.FromLeader(link[0], new PeerMessage.LeaderPing(Zxid.startOf(1))));
+        CheckedServer follower = followerWithAClient();
+        follower.step(new Event.FromLeader(link, new PeerMessage.LeaderPing(Zxid.startOf(1))));
         assertThat(follower.lastEffects)
                 .anyMatch(effect ->
                         effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing(var _, var touched))
@@ -188,21 +185,19 @@ class ExpiryCheckerTest {
 
     @Test
     void aFollowerThatOmitsAnActiveSessionIsFound() {
-        LinkId[] link = new LinkId[1];
-        CheckedServer follower = followerWithAClient(link);
+        CheckedServer follower = followerWithAClient();
         follower.shownEffects = _ -> List.of(new Effect.SendToPeer(
-                link[0], new PeerMessage.LearnerPing(Zxid.startOf(1), Map.of(new SessionId(5), 400))));
+                link, new PeerMessage.LearnerPing(Zxid.startOf(1), Map.of(new SessionId(5), 400))));
         assertViolates(
                 "I-SESSION-EXPIRY",
-                () -> follower.step(new Event.FromLeader(link[0], new PeerMessage.LeaderPing(Zxid.startOf(1)))));
+                () -> follower.step(new Event.FromLeader(link, new PeerMessage.LeaderPing(Zxid.startOf(1)))));
     }
 
     @Test
     void aFollowerThatDoesNotAnswerIsFound() {
-        LinkId[] link = new LinkId[1];
-        CheckedServer follower = followerWithAClient(link);
+        CheckedServer follower = followerWithAClient();
         follower.shownEffects = _ -> List.of();
-        Event ping = new Event.FromLeader(link[0], new PeerMessage.LeaderPing(Zxid.startOf(1)));
+        Event ping = new Event.FromLeader(link, new PeerMessage.LeaderPing(Zxid.startOf(1)));
         assertViolates("I-SESSION-EXPIRY", () -> follower.step(ping));
     }
 

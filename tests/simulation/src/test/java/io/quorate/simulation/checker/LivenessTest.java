@@ -3,7 +3,7 @@ package io.quorate.simulation.checker;
 import static io.quorate.simulation.checker.ScriptedEnsemble.LEADER;
 import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
 import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
-import static io.quorate.simulation.checker.ScriptedEnsemble.assertViolates;
+import static io.quorate.simulation.report.Violations.assertViolates;
 
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;

@@ -1,5 +1,6 @@
 package io.quorate.simulation.checker;
 
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,9 +32,7 @@ class RemovalCheckerTest {
 
     @Test
     void aTtlZnodeStaysUntilItExpires() {
-        assertThatThrownBy(() -> remove(OpCode.CREATE_TTL, 500, 1500))
-                .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("I-REMOVAL");
+        assertViolates("I-REMOVAL", () -> remove(OpCode.CREATE_TTL, 500, 1500));
         assertThatCode(() -> remove(OpCode.CREATE_TTL, 500, 1501)).doesNotThrowAnyException();
     }
 

@@ -1,8 +1,5 @@
 package io.quorate.simulation.checker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
@@ -18,7 +15,6 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -73,14 +69,6 @@ final class ScriptedEnsemble {
         ScriptedEnsemble rehearsal = new ScriptedEnsemble();
         rehearsal.serve(1);
         return rehearsal;
-    }
-
-    static void assertViolates(String invariant, Runnable breach) {
-        assertThatExceptionOfType(InvariantViolation.class)
-                .isThrownBy(breach::run)
-                .satisfies(violation -> assertThat(violation.invariant())
-                        .as(violation.getMessage())
-                        .isEqualTo(invariant));
     }
 
     static LinkId down(ServerId follower) {

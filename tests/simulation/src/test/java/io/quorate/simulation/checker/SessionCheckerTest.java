@@ -1,7 +1,6 @@
 package io.quorate.simulation.checker;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static io.quorate.simulation.report.Violations.assertViolates;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -15,11 +14,9 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
-import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /// Commits txns that a correct leader would never propose.
@@ -30,15 +27,6 @@ class SessionCheckerTest {
 
     private void commit(Txn txn) {
         checker.commit(txns.next(txn));
-    }
-
-    static void assertViolates(String invariant, ThrowingCallable what) {
-        assertThatThrownBy(what)
-                .isInstanceOfSatisfying(
-                        InvariantViolation.class,
-                        violation -> assertThat(violation.invariant())
-                                .as(violation.getMessage())
-                                .isEqualTo(invariant));
     }
 
     @Test
@@ -124,7 +112,7 @@ class SessionCheckerTest {
         LoggedTxn end = txns.next(Txns.end("/e"));
         Tree wrong = before.apply(end.header(), new Txn.Delete(OpCode.DELETE, "/none"))
                 .tree();
-        CheckedServer server = new CheckedServer(3, new Recovered(before, List.of(), 1, 1, true), 100);
+        CheckedServer server = new CheckedServer(3, new Recovered(before, List.of(), 1, 1, true));
         List.of(begin, ephemeral).forEach(server.checker::commit);
         server.start(new Recovered(before, List.of(), 1, 1, true));
         server.checker.commit(end);

@@ -1,6 +1,7 @@
 package io.quorate.simulation.checker;
 
-import static io.quorate.simulation.checker.SessionCheckerTest.assertViolates;
+import static io.quorate.simulation.checker.Txns.replayed;
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorate.model.Acl;
@@ -29,26 +30,18 @@ class TreeCheckerTest {
     private static final Event ANY = new Event.ClientDisconnected(new ConnectionId(99));
 
     private final Txns txns = new Txns();
+    private final LoggedTxn first = txns.next(Txns.begin());
+    private final LoggedTxn second = txns.next(Txns.create("/a", 1));
+    private final LoggedTxn third = txns.next(Txns.setData("/a", 1));
+    private final List<LoggedTxn> all = List.of(first, second, third);
 
     /// A server without a leader that has recovered `tree`, in an ensemble that has committed the given txns.
     private static CheckedServer with(Tree tree, List<LoggedTxn> recent, List<LoggedTxn> committed) {
         Recovered recovered = new Recovered(tree, recent, 1, 1, true);
-        CheckedServer server = new CheckedServer(3, recovered, 100);
+        CheckedServer server = new CheckedServer(3, recovered);
         committed.forEach(server.checker::commit);
         server.start(recovered);
         return server;
-    }
-
-    private List<LoggedTxn> three() {
-        return List.of(txns.next(Txns.begin()), txns.next(Txns.create("/a", 1)), txns.next(Txns.setData("/a", 1)));
-    }
-
-    private static Tree replayed(List<LoggedTxn> all) {
-        Tree tree = Tree.initial();
-        for (LoggedTxn txn : all) {
-            tree = tree.apply(txn.header(), txn.txn()).tree();
-        }
-        return tree;
     }
 
     private static LoggedTxn other(LoggedTxn txn, Txn instead) {
@@ -57,37 +50,33 @@ class TreeCheckerTest {
 
     @Test
     void aTreeWithAnotherZnodeIsFoundAtOnce() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 2)), List.of(), all);
-        Tree wrong = replayed(List.of(all.get(0), all.get(1), other(all.get(2), Txns.setData("/a", 2))));
+        CheckedServer server = with(replayed(first, second), List.of(), all);
+        Tree wrong = replayed(first, second, other(third, Txns.setData("/a", 2)));
         server.showTree(wrong);
         assertViolates("I-STATE", () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     @Test
     void aTreeWithAnotherAclIsFoundInTheEnd() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 1)), List.of(), all);
+        CheckedServer server = with(replayed(first), List.of(), all);
         Txn.Create closed = new Txn.Create(OpCode.CREATE, "/a", new byte[] {1}, Acl.READ_ONLY, false, 1, 0);
-        server.showTree(replayed(List.of(all.get(0), other(all.get(1), closed), all.get(2))));
+        server.showTree(replayed(first, other(second, closed), third));
         server.checker.stepped(server, ANY, List.of());
         assertViolates("I-STATE", () -> server.checker.ended(List.of(server)));
     }
 
     @Test
     void aTreeWithAnotherTimeoutOfASessionIsFoundInTheEnd() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 0)), List.of(), all);
-        server.showTree(replayed(List.of(other(all.get(0), new Txn.CreateSession(1)), all.get(1), all.get(2))));
+        CheckedServer server = with(replayed(), List.of(), all);
+        server.showTree(replayed(other(first, new Txn.CreateSession(1)), second, third));
         server.checker.stepped(server, ANY, List.of());
         assertViolates("I-STATE", () -> server.checker.ended(List.of(server)));
     }
 
     @Test
     void aTreeAtATxnThatNobodyProposedIsFound() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 2)), List.of(), all.subList(0, 2));
-        server.showTree(replayed(all));
+        CheckedServer server = with(replayed(first, second), List.of(), all.subList(0, 2));
+        server.showTree(txns.tree());
         assertViolates("I-STATE", () -> server.checker.stepped(server, ANY, List.of()));
     }
 
@@ -101,12 +90,11 @@ class TreeCheckerTest {
 
     @Test
     void aLookingServerMayHaveUncommittedTxns() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 1)), List.of(), all.subList(0, 1));
-        server.checker.stepped(server, ANY, List.of(new Effect.Append(all.get(1)), new Effect.Append(all.get(2))));
-        server.showTree(replayed(all));
+        CheckedServer server = with(replayed(first), List.of(), all.subList(0, 1));
+        server.checker.stepped(server, ANY, List.of(new Effect.Append(second), new Effect.Append(third)));
+        server.showTree(txns.tree());
         assertThatCode(() -> server.checker.stepped(server, ANY, List.of())).doesNotThrowAnyException();
-        server.showTree(replayed(List.of(all.get(0), other(all.get(1), Txns.create("/b", 1)), all.get(2))));
+        server.showTree(replayed(first, other(second, Txns.create("/b", 1)), third));
         assertViolates("I-STATE", () -> server.checker.stepped(server, ANY, List.of()));
     }
 
@@ -120,24 +108,24 @@ class TreeCheckerTest {
 
     @Test
     void aPartialMultiIsReportedAsSuch() {
-        LoggedTxn begin = txns.next(Txns.begin());
-        LoggedTxn multi = txns.next(new Txn.Multi(List.of(Txns.create("/a", 1), Txns.create("/b", 2))));
-        CheckedServer server = with(replayed(List.of(begin)), List.of(), List.of(begin, multi));
-        server.showTree(replayed(List.of(begin, other(multi, Txns.create("/a", 1)))));
+        Txns history = new Txns();
+        LoggedTxn begin = history.next(Txns.begin());
+        LoggedTxn multi = history.next(new Txn.Multi(List.of(Txns.create("/a", 1), Txns.create("/b", 2))));
+        CheckedServer server = with(replayed(begin), List.of(), List.of(begin, multi));
+        server.showTree(replayed(begin, other(multi, Txns.create("/a", 1))));
         assertViolates("I-ATOMIC-MULTI", () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     @Test
     void aPartialMultiAtThePreviousZxidIsReportedAsSuch() {
-        LoggedTxn begin = txns.next(Txns.begin());
-        LoggedTxn before = txns.next(Txns.create("/x", 1));
-        LoggedTxn multi = txns.next(new Txn.Multi(List.of(Txns.create("/a", 2), Txns.create("/b", 3))));
-        CheckedServer server = with(replayed(List.of(begin)), List.of(), List.of(begin, before, multi));
+        Txns history = new Txns();
+        LoggedTxn begin = history.next(Txns.begin());
+        LoggedTxn before = history.next(Txns.create("/x", 1));
+        LoggedTxn multi = history.next(new Txn.Multi(List.of(Txns.create("/a", 2), Txns.create("/b", 3))));
+        CheckedServer server = with(replayed(begin), List.of(), List.of(begin, before, multi));
         TxnHeader header = multi.header();
         TreeBuilder ahead = new TreeBuilder();
-        Tree half = replayed(List.of(begin, before))
-                .apply(header, Txns.create("/a", 2))
-                .tree();
+        Tree half = replayed(begin, before).apply(header, Txns.create("/a", 2)).tree();
         half.sessions().forEach(session -> ahead.session(session.getKey(), session.getValue()));
         half.znodes().forEachRemaining(ahead::znode);
         server.showTree(ahead.build(before.zxid()));
@@ -148,32 +136,28 @@ class TreeCheckerTest {
 
     @Test
     void aDiskThatGivesAnotherStateIsFound() {
-        List<LoggedTxn> all = three();
-        Tree wrong = replayed(List.of(all.get(0), all.get(1), other(all.get(2), Txns.setData("/a", 2))));
+        Tree wrong = replayed(first, second, other(third, Txns.setData("/a", 2)));
         assertViolates("I-RECOVERY", () -> with(wrong, List.of(), all));
     }
 
     @Test
     void aDiskThatGivesAnUnknownTxnIsFound() {
-        List<LoggedTxn> all = three();
-        assertViolates("I-RECOVERY", () -> with(replayed(all), List.of(), all.subList(0, 2)));
+        assertViolates("I-RECOVERY", () -> with(txns.tree(), List.of(), all.subList(0, 2)));
     }
 
     @Test
     void aLogThatDoesNotMatchTheTreeIsFound() {
-        List<LoggedTxn> all = three();
-        assertViolates("I-RECOVERY", () -> with(replayed(all), all.subList(0, 2), all));
-        List<LoggedTxn> others = List.of(all.get(1), other(all.get(2), Txns.setData("/a", 2)));
-        assertViolates("I-RECOVERY", () -> with(replayed(all), others, all));
+        assertViolates("I-RECOVERY", () -> with(txns.tree(), all.subList(0, 2), all));
+        List<LoggedTxn> others = List.of(second, other(third, Txns.setData("/a", 2)));
+        assertViolates("I-RECOVERY", () -> with(txns.tree(), others, all));
     }
 
     @Test
     void theUncommittedEndOfALogIsFoundAgain() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 2)), List.of(), all.subList(0, 2));
-        server.checker.stepped(server, ANY, List.of(new Effect.Append(all.get(2))));
+        CheckedServer server = with(replayed(first, second), List.of(), all.subList(0, 2));
+        server.checker.stepped(server, ANY, List.of(new Effect.Append(third)));
         server.checker.stopped(server, "killed", true);
-        assertThatCode(() -> server.checker.started(server, new Recovered(replayed(all), all, 1, 1, true)))
+        assertThatCode(() -> server.checker.started(server, new Recovered(txns.tree(), all, 1, 1, true)))
                 .doesNotThrowAnyException();
     }
 
@@ -181,18 +165,16 @@ class TreeCheckerTest {
 
     @Test
     void aSnapshotOfSomethingUncommittedIsFound() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all.subList(0, 2)), List.of(), all.subList(0, 2));
-        server.checker.stepped(server, ANY, List.of(new Effect.Append(all.get(2))));
-        Effect take = new Effect.TakeSnapshot(replayed(all));
+        CheckedServer server = with(replayed(first, second), List.of(), all.subList(0, 2));
+        server.checker.stepped(server, ANY, List.of(new Effect.Append(third)));
+        Effect take = new Effect.TakeSnapshot(txns.tree());
         assertViolates("I-SNAPSHOT", () -> server.checker.stepped(server, ANY, List.of(take)));
     }
 
     @Test
     void aSnapshotThatLacksSomethingIsFound() {
-        List<LoggedTxn> all = three();
-        CheckedServer server = with(replayed(all), List.of(), all);
-        Tree wrong = replayed(List.of(all.get(0), all.get(1), other(all.get(2), Txns.setData("/none", 1))));
+        CheckedServer server = with(txns.tree(), List.of(), all);
+        Tree wrong = replayed(first, second, other(third, Txns.setData("/none", 1)));
         Effect take = new Effect.TakeSnapshot(wrong);
         Effect send = new Effect.SendSnapshot(new LinkId(1), wrong);
         Effect install = new Effect.InstallSnapshot(wrong);
@@ -203,22 +185,17 @@ class TreeCheckerTest {
 
     @Test
     void dataLostByAPurgeIsFound() {
-        List<LoggedTxn> all = three();
-        Tree whole = replayed(all);
+        Tree whole = txns.tree();
         CheckedServer server = with(whole, List.of(), all);
         server.onDisk = new Recovered(whole, List.of(), 1, 1, true);
         server.checker.filesChanged(server, whole.zxid());
         CheckedServer another = with(whole, List.of(), all);
-        another.onDisk = new Recovered(replayed(all.subList(0, 2)), List.of(), 1, 1, true);
+        another.onDisk = new Recovered(replayed(first, second), List.of(), 1, 1, true);
         assertViolates("I-PURGE", () -> another.checker.filesChanged(another, Zxid.ZERO));
-        CheckedServer third = with(whole, List.of(), all);
-        third.onDisk = new Recovered(
-                replayed(List.of(all.get(0), all.get(1), other(all.get(2), Txns.setData("/a", 5)))),
-                List.of(),
-                1,
-                1,
-                true);
-        assertViolates("I-PURGE", () -> third.checker.filesChanged(third, Zxid.ZERO));
+        CheckedServer changed = with(whole, List.of(), all);
+        changed.onDisk =
+                new Recovered(replayed(first, second, other(third, Txns.setData("/a", 5))), List.of(), 1, 1, true);
+        assertViolates("I-PURGE", () -> changed.checker.filesChanged(changed, Zxid.ZERO));
     }
 
     @Test

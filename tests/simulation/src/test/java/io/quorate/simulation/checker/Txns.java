@@ -58,4 +58,13 @@ final class Txns {
     static Txn.Delete delete(String path) {
         return new Txn.Delete(OpCode.DELETE, path);
     }
+
+    /// The tree after applying these txns to that of a new server.
+    static Tree replayed(LoggedTxn... txns) {
+        Tree tree = Tree.initial();
+        for (LoggedTxn txn : txns) {
+            tree = tree.apply(txn.header(), txn.txn()).tree();
+        }
+        return tree;
+    }
 }

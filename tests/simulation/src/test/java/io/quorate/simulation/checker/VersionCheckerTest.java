@@ -1,6 +1,6 @@
 package io.quorate.simulation.checker;
 
-import static io.quorate.simulation.checker.SessionCheckerTest.assertViolates;
+import static io.quorate.simulation.report.Violations.assertViolates;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;

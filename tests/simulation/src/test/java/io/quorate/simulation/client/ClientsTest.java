@@ -94,12 +94,7 @@ final class ClientsTest {
         clients.start();
         RandomGenerator random = randomStreams.stream("operations");
         while (scheduler.nowNanos() < seconds * SECOND) {
-            long next = scheduler.nowNanos() + 20_000_000;
-            while (scheduler.nextNanos() <= next) {
-                scheduler.step();
-            }
-            scheduler.after(next - scheduler.nowNanos(), () -> {});
-            scheduler.step();
+            scheduler.runUntil(scheduler.nowNanos() + 20_000_000);
             clients.operate(1 + random.nextInt(CLIENTS), random.nextLong());
         }
     }

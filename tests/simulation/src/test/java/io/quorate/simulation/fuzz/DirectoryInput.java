@@ -111,17 +111,18 @@ record DirectoryInput(SortedMap<String, byte[]> files, boolean trustsLogAlone, l
         return new DirectoryInput(files, trusts, inflated);
     }
 
-    /// Writes the flags. Add files with {@link #add}.
-    static JuteWriter begin(boolean trustsLogAlone) {
+    /// One file of an input.
+    record Part(Kind kind, Zxid zxid, byte[] content) {}
+
+    static byte[] encode(boolean trustsLogAlone, List<Part> files) {
         JuteWriter out = new JuteWriter();
         out.writeByte(trustsLogAlone ? 1 : 0);
-        return out;
-    }
-
-    static void add(JuteWriter folder, Kind kind, Zxid zxid, byte[] content) {
-        folder.writeByte(Arrays.asList(Kind.values()).indexOf(kind));
-        folder.writeLong(zxid.value());
-        folder.writeBuffer(content);
+        for (Part file : files) {
+            out.writeByte(Arrays.asList(Kind.values()).indexOf(file.kind()));
+            out.writeLong(file.zxid().value());
+            out.writeBuffer(file.content());
+        }
+        return out.toByteArray();
     }
 
     private static byte[] padded(byte[] file) {

@@ -15,6 +15,7 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.StorageWork;
 import io.quorate.simulation.fuzz.DirectoryInput.Kind;
+import io.quorate.simulation.fuzz.DirectoryInput.Part;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk;
@@ -125,50 +126,30 @@ final class FileSeeds {
         Zxid first = history.getFirst().zxid();
         Zxid middle = early.getLast().zxid();
         byte[] txns = buffers(history);
-        byte[] fresh = ZooKeeperFiles.snapshot(List.of(), "");
-        LogPart all = new LogPart(Kind.TXNS, first, txns);
+        Zxid last = history.getLast().zxid();
+        Part fresh = new Part(Kind.SNAPSHOT, Zxid.ZERO, ZooKeeperFiles.snapshot(List.of(), ""));
+        Part all = new Part(Kind.TXNS, first, txns);
+
+        seeds.add("stock-log", folder(fresh, new Part(Kind.LOG, first, ZooKeeperFiles.log(history))));
+        seeds.add("padded", folder(fresh, new Part(Kind.PADDED_TXNS, first, txns)));
+        seeds.add("plain", folder(new Part(Kind.SNAPSHOT, middle, ZooKeeperFiles.snapshot(early, "")), all));
         seeds.add(
-                "stock-log",
-                folder(Kind.SNAPSHOT, Zxid.ZERO, fresh, new LogPart(Kind.LOG, first, ZooKeeperFiles.log(history))));
-        seeds.add("padded", folder(Kind.SNAPSHOT, Zxid.ZERO, fresh, new LogPart(Kind.PADDED_TXNS, first, txns)));
-        seeds.add("plain", folder(Kind.SNAPSHOT, middle, ZooKeeperFiles.snapshot(early, ""), all));
-        seeds.add("snappy", folder(Kind.SNAPSHOT_SNAPPY, middle, ZooKeeperFiles.snapshot(early, "snappy"), all));
-        seeds.add("gzip", folder(Kind.SNAPSHOT_GZIP, middle, ZooKeeperFiles.snapshot(early, "gz"), all));
-        seeds.add("body", folder(Kind.BODY, history.getLast().zxid(), body(), all));
-        seeds.add("body-gzip", folder(Kind.BODY_GZIP, history.getLast().zxid(), body(), all));
-        seeds.add("log-alone", alone(all));
-        seeds.add("epochs", epochs(fresh, all));
+                "snappy",
+                folder(new Part(Kind.SNAPSHOT_SNAPPY, middle, ZooKeeperFiles.snapshot(early, "snappy")), all));
+        seeds.add("gzip", folder(new Part(Kind.SNAPSHOT_GZIP, middle, ZooKeeperFiles.snapshot(early, "gz")), all));
+        seeds.add("body", folder(new Part(Kind.BODY, last, body()), all));
+        seeds.add("body-gzip", folder(new Part(Kind.BODY_GZIP, last, body()), all));
+        seeds.add("log-alone", DirectoryInput.encode(true, List.of(all)));
+        Part accepted = new Part(Kind.ACCEPTED_EPOCH, Zxid.ZERO, text("7"));
+        Part current = new Part(Kind.CURRENT_EPOCH, Zxid.ZERO, text("5"));
+        Part later = new Part(Kind.TXNS, Zxid.of(7, 1), buffers(history(7).subList(0, 2)));
+        seeds.add("epochs", folder(fresh, accepted, current, all, later));
         seeds.add("ours", ours());
-        seeds.add("damaged-snapshot", damagedSnapshot(fresh, middle, all));
+        seeds.add("damaged-snapshot", folder(fresh, new Part(Kind.BODY, middle, text("damaged")), all));
     }
 
-    private record LogPart(Kind kind, Zxid first, byte[] content) {
-        void addTo(JuteWriter folder) {
-            DirectoryInput.add(folder, kind, first, content);
-        }
-    }
-
-    private static byte[] folder(Kind kind, Zxid zxid, byte[] snapshot, LogPart log) {
-        JuteWriter folder = DirectoryInput.begin(false);
-        DirectoryInput.add(folder, kind, zxid, snapshot);
-        log.addTo(folder);
-        return folder.toByteArray();
-    }
-
-    private static byte[] alone(LogPart log) {
-        JuteWriter folder = DirectoryInput.begin(true);
-        log.addTo(folder);
-        return folder.toByteArray();
-    }
-
-    private static byte[] epochs(byte[] fresh, LogPart log) {
-        JuteWriter folder = DirectoryInput.begin(false);
-        DirectoryInput.add(folder, Kind.SNAPSHOT, Zxid.ZERO, fresh);
-        DirectoryInput.add(folder, Kind.ACCEPTED_EPOCH, Zxid.ZERO, text("7"));
-        DirectoryInput.add(folder, Kind.CURRENT_EPOCH, Zxid.ZERO, text("5"));
-        log.addTo(folder);
-        DirectoryInput.add(folder, Kind.TXNS, Zxid.of(7, 1), buffers(history(7).subList(0, 2)));
-        return folder.toByteArray();
+    private static byte[] folder(Part... files) {
+        return DirectoryInput.encode(false, List.of(files));
     }
 
     /// The directory of a Quorate server that has followed two leaders.
@@ -183,22 +164,14 @@ final class FileSeeds {
                 directory.log().roll();
             }
         }
-        JuteWriter folder = DirectoryInput.begin(false);
+        List<Part> files = new ArrayList<>();
         for (String name : disk.list(root.resolve("version-2"))) {
             Kind kind = Kind.ofFileName(name);
             if (kind != null) {
                 byte[] content = disk.contentOf(root.resolve("version-2").resolve(name));
-                DirectoryInput.add(folder, kind, Kind.zxidIn(name), content);
+                files.add(new Part(kind, Kind.zxidIn(name), content));
             }
         }
-        return folder.toByteArray();
-    }
-
-    private static byte[] damagedSnapshot(byte[] fresh, Zxid middle, LogPart log) {
-        JuteWriter folder = DirectoryInput.begin(false);
-        DirectoryInput.add(folder, Kind.SNAPSHOT, Zxid.ZERO, fresh);
-        DirectoryInput.add(folder, Kind.BODY, middle, text("damaged"));
-        log.addTo(folder);
-        return folder.toByteArray();
+        return DirectoryInput.encode(false, files);
     }
 }

@@ -84,20 +84,14 @@ final class Mutator {
 
     private byte[] spliced(byte[] bytes, int at, byte[] other) {
         int from = other.length == 0 ? 0 : randomStreams.nextInt(other.length);
-        return joined(Arrays.copyOf(bytes, at), Arrays.copyOfRange(other, from, other.length));
+        return ZooKeeperRecords.joined(Arrays.copyOf(bytes, at), Arrays.copyOfRange(other, from, other.length));
     }
 
     private static byte[] without(byte[] bytes, int at, int count) {
-        return joined(Arrays.copyOf(bytes, at), Arrays.copyOfRange(bytes, at + count, bytes.length));
+        return ZooKeeperRecords.joined(Arrays.copyOf(bytes, at), Arrays.copyOfRange(bytes, at + count, bytes.length));
     }
 
     private static byte[] repeated(byte[] bytes, int at, int count) {
-        return joined(Arrays.copyOf(bytes, at + count), Arrays.copyOfRange(bytes, at, bytes.length));
-    }
-
-    private static byte[] joined(byte[] head, byte[] tail) {
-        byte[] joined = Arrays.copyOf(head, head.length + tail.length);
-        System.arraycopy(tail, 0, joined, head.length, tail.length);
-        return joined;
+        return ZooKeeperRecords.joined(Arrays.copyOf(bytes, at + count), Arrays.copyOfRange(bytes, at, bytes.length));
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.simulation.fuzz;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,25 +18,7 @@ final class Seeds {
 
     static SortedMap<String, byte[]> of(Target target) throws Exception {
         Seeds seeds = new Seeds();
-        switch (target) {
-            case HANDSHAKE -> ClientSeeds.handshakes(seeds);
-            case REQUEST -> ClientSeeds.requests(seeds);
-            case REPLY -> ClientSeeds.replies(seeds);
-            case FROM_LEADER -> PeerSeeds.fromLeader(seeds);
-            case FROM_LEARNER -> PeerSeeds.fromLearner(seeds);
-            case HELLO -> PeerSeeds.hellos(seeds);
-            case NOTIFICATION -> PeerSeeds.notifications(seeds);
-            case TXN -> FileSeeds.txns(seeds);
-            case HISTORY -> FileSeeds.historyChecker(seeds);
-            case SNAPSHOT_FILE -> FileSeeds.snapshotFiles(seeds);
-            case SNAPSHOT_BODY -> FileSeeds.snapshotBodies(seeds);
-            case SNAPSHOT_STREAM -> FileSeeds.snapshotStreams(seeds);
-            case DIRECTORY -> FileSeeds.directories(seeds);
-            case CONFIGURATION -> TextSeeds.configurations(seeds);
-            case PATH -> TextSeeds.paths(seeds);
-            case ACL -> TextSeeds.acls(seeds);
-            case CONNECT_STRING -> TextSeeds.connectStrings(seeds);
-        }
+        target.addSeedsTo(seeds);
         return seeds.inputs;
     }
 
@@ -53,12 +34,8 @@ final class Seeds {
             Path directory = Path.of(arguments[0]).resolve(target.targetName());
             Files.createDirectories(directory);
             for (Map.Entry<String, byte[]> seed : of(target).entrySet()) {
-                write(directory.resolve(seed.getKey()), seed.getValue());
+                Files.write(directory.resolve(seed.getKey()), seed.getValue());
             }
         }
-    }
-
-    private static void write(Path file, byte[] content) throws IOException {
-        Files.write(file, content);
     }
 }

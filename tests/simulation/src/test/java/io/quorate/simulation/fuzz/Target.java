@@ -4,31 +4,40 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /// The fuzz targets. Each accepts arbitrary bytes, and throws if a decoder violates its contract.
+@SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 enum Target {
-    HANDSHAKE("handshake", 20_000),
-    REQUEST("request", 40_000),
-    REPLY("reply", 40_000),
-    FROM_LEADER("from-leader", 4_000),
-    FROM_LEARNER("from-learner", 4_000),
-    HELLO("hello", 10_000),
-    NOTIFICATION("notification", 20_000),
-    TXN("txn", 10_000),
-    HISTORY("history", 4_000),
-    SNAPSHOT_FILE("snapshot-file", 4_000),
-    SNAPSHOT_BODY("snapshot-body", 4_000),
-    SNAPSHOT_STREAM("snapshot-stream", 4_000),
-    DIRECTORY("directory", 1_500),
-    CONFIGURATION("configuration", 1_500),
-    PATH("path", 20_000),
-    ACL("acl", 20_000),
-    CONNECT_STRING("connect-string", 20_000);
+    HANDSHAKE("handshake", 20_000, ClientTargets::handshake, ClientSeeds::handshakes),
+    REQUEST("request", 40_000, ClientTargets::request, ClientSeeds::requests),
+    REPLY("reply", 40_000, ClientTargets::reply, ClientSeeds::replies),
+    FROM_LEADER("from-leader", 4_000, PeerTargets::fromLeader, PeerSeeds::fromLeader),
+    FROM_LEARNER("from-learner", 4_000, PeerTargets::fromLearner, PeerSeeds::fromLearner),
+    HELLO("hello", 10_000, PeerTargets::hello, PeerSeeds::hellos),
+    NOTIFICATION("notification", 20_000, PeerTargets::notification, PeerSeeds::notifications),
+    TXN("txn", 10_000, TxnTargets::txn, FileSeeds::txns),
+    HISTORY("history", 4_000, TxnTargets::history, FileSeeds::historyChecker),
+    SNAPSHOT_FILE("snapshot-file", 4_000, SnapshotTargets::file, FileSeeds::snapshotFiles),
+    SNAPSHOT_BODY("snapshot-body", 4_000, SnapshotTargets::body, FileSeeds::snapshotBodies),
+    SNAPSHOT_STREAM("snapshot-stream", 4_000, SnapshotTargets::stream, FileSeeds::snapshotStreams),
+    DIRECTORY("directory", 1_500, DirectoryTarget::directory, FileSeeds::directories),
+    CONFIGURATION("configuration", 1_500, ConfigurationTarget::configuration, TextSeeds::configurations),
+    PATH("path", 20_000, TextTargets::path, TextSeeds::paths),
+    ACL("acl", 20_000, TextTargets::acl, TextSeeds::acls),
+    CONNECT_STRING("connect-string", 20_000, TextTargets::connectString, TextSeeds::connectStrings);
+
+    interface Step<T> {
+        void accept(T argument) throws Exception;
+    }
 
     private final String targetName;
     private final int testRounds;
+    private final Step<byte[]> check;
+    private final Step<Seeds> seeding;
 
-    Target(String targetName, int testRounds) {
+    Target(String targetName, int testRounds, Step<byte[]> check, Step<Seeds> seeding) {
         this.targetName = targetName;
         this.testRounds = testRounds;
+        this.check = check;
+        this.seeding = seeding;
     }
 
     /// The target's name on the command line and in the corpus.
@@ -42,25 +51,11 @@ enum Target {
     }
 
     void run(byte[] input) throws Exception {
-        switch (this) {
-            case HANDSHAKE -> ClientTargets.handshake(input);
-            case REQUEST -> ClientTargets.request(input);
-            case REPLY -> ClientTargets.reply(input);
-            case FROM_LEADER -> PeerTargets.fromLeader(input);
-            case FROM_LEARNER -> PeerTargets.fromLearner(input);
-            case HELLO -> PeerTargets.hello(input);
-            case NOTIFICATION -> PeerTargets.notification(input);
-            case TXN -> TxnTargets.txn(input);
-            case HISTORY -> TxnTargets.history(input);
-            case SNAPSHOT_FILE -> SnapshotTargets.file(input);
-            case SNAPSHOT_BODY -> SnapshotTargets.body(input);
-            case SNAPSHOT_STREAM -> SnapshotTargets.stream(input);
-            case DIRECTORY -> DirectoryTarget.directory(input);
-            case CONFIGURATION -> ConfigurationTarget.configuration(input);
-            case PATH -> TextTargets.path(input);
-            case ACL -> TextTargets.acl(input);
-            case CONNECT_STRING -> ConnectStringTarget.connectString(input);
-        }
+        check.accept(input);
+    }
+
+    void addSeedsTo(Seeds seeds) throws Exception {
+        seeding.accept(seeds);
     }
 
     static Target named(String targetName) {

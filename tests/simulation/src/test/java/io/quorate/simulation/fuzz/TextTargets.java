@@ -2,6 +2,8 @@ package io.quorate.simulation.fuzz;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.DigestScheme;
+import io.quorate.client.ConnectString;
+import io.quorate.client.ServerAddress;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.ZnodePath;
@@ -11,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Fuzz targets for paths and ACL entries.
+/// Fuzz targets for paths, ACL entries and connect strings.
 final class TextTargets {
     private static final Identity PEER = new Identity("ip", "192.168.7.1");
     private static final Identity PEER6 = new Identity("ip", "fe80:0:0:0:1:2:3:4");
@@ -68,5 +70,19 @@ final class TextTargets {
 
     private static List<Acl> orEmpty(@Nullable List<Acl> acl) {
         return acl == null ? List.of() : acl;
+    }
+
+    /// An input is a client's connect string.
+    static void connectString(byte[] input) throws Exception {
+        String text = new String(input, StandardCharsets.UTF_8);
+        ConnectString read = GuardedDecoder.decodeWithin(
+                GuardedDecoder.CONSTANT_BYTES + GuardedDecoder.BYTES_PER_BYTE * input.length,
+                IllegalArgumentException.class,
+                () -> ConnectString.parse(text));
+        if (read != null) {
+            for (ServerAddress server : read.servers()) {
+                DeepEquality.check(server, ServerAddress.parse(server.toString()));
+            }
+        }
     }
 }

@@ -2,8 +2,7 @@ package io.quorate.simulation.history;
 
 import static io.quorate.simulation.history.ScriptedHistory.S1;
 import static io.quorate.simulation.history.ScriptedHistory.S2;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quorate.model.ErrorCode;
@@ -13,10 +12,9 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.InvariantViolation;
 import java.util.List;
 import java.util.Objects;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Small histories with one error each, which the checker must find. Client 1 has session S1 on connection 1,
@@ -24,15 +22,13 @@ import org.junit.jupiter.api.Test;
 final class HistoryCheckerTest {
     private final ScriptedHistory history = new ScriptedHistory(true);
 
-    private static void finds(String invariant, ThrowingCallable error) {
-        assertThatExceptionOfType(InvariantViolation.class)
-                .isThrownBy(error)
-                .satisfies(violation -> assertThat(violation.invariant()).isEqualTo(invariant));
+    @BeforeEach
+    void oneClient() {
+        history.openSession(1, S1);
     }
 
     @Test
     void findsNothingInACorrectHistory() {
-        history.openSession(1, S1);
         history.openSession(2, S2);
         Zxid created = history.created(1, S1, 1, "/a");
         history.reads(2, 1, created, "/a", false);
@@ -46,70 +42,64 @@ final class HistoryCheckerTest {
 
     @Test
     void findsAWriteThatWasAcknowledgedAndNeverCommitted() {
-        history.openSession(1, S1);
         history.openSession(2, S2);
         history.sendCreate(1, 1, "/a");
-        finds("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
+        assertViolates("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
     }
 
     @Test
     void findsAWriteThatWasAcknowledgedBeforeItWasCommitted() {
-        history.openSession(1, S1);
         history.sendCreate(1, 1, "/a");
-        finds("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
+        assertViolates("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
     }
 
     @Test
     void findsAReadOfWhatIsNotCommitted() {
-        history.openSession(1, S1);
         history.sendGetData(1, 1, "/", false);
-        finds("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), ErrorCode.NO_NODE, new Response.Empty()));
+        assertViolates(
+                "I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), ErrorCode.NO_NODE, new Response.Empty()));
     }
 
     @Test
     void findsASessionThatWasGivenBeforeItWasCommitted() {
-        history.connecting(1, SessionId.NONE, Zxid.ZERO);
-        finds("I-ACKED", () -> history.connected(1, S1));
+        ScriptedHistory empty = new ScriptedHistory(true);
+        empty.connecting(1, SessionId.NONE, Zxid.ZERO);
+        assertViolates("I-ACKED", () -> empty.connected(1, S1));
     }
 
     @Test
     void findsASessionThatWasGivenTwice() {
-        history.openSession(1, S1);
         history.connecting(2, SessionId.NONE, Zxid.ZERO);
-        finds("I-SESSION-ID", () -> history.connected(2, S1));
+        assertViolates("I-SESSION-ID", () -> history.connected(2, S1));
     }
 
     @Test
     void findsASessionThatSomebodyElseWasGiven() {
-        history.openSession(1, S1);
         history.connecting(2, S1, new byte[16], Zxid.ZERO);
-        finds("I-SESSION-ID", () -> history.connected(2, S1));
+        assertViolates("I-SESSION-ID", () -> history.connected(2, S1));
     }
 
     // ---- writes
 
     @Test
     void findsAWriteThatWasDoneTwice() {
-        history.openSession(1, S1);
         history.created(1, S1, 1, "/a");
         history.sendSetData(1, 2, "/a", 1);
         history.setData(S1, 2, "/a", 1);
         history.disconnect(1);
-        finds("I-AMBIGUOUS", () -> history.setData(S1, 2, "/a", 2));
+        assertViolates("I-AMBIGUOUS", () -> history.setData(S1, 2, "/a", 2));
     }
 
     @Test
     void findsAWriteThatNobodyAskedFor() {
-        history.openSession(1, S1);
-        finds("I-AMBIGUOUS", () -> history.create(S1, 1, "/a"));
+        assertViolates("I-AMBIGUOUS", () -> history.create(S1, 1, "/a"));
     }
 
     @Test
     void findsWritesThatWereDoneInAnotherOrder() {
-        history.openSession(1, S1);
         history.sendCreate(1, 1, "/a");
         history.sendCreate(1, 2, "/b");
-        finds("I-FIFO", () -> history.create(S1, 2, "/b"));
+        assertViolates("I-FIFO", () -> history.create(S1, 2, "/b"));
     }
 
     @Test
@@ -120,44 +110,39 @@ final class HistoryCheckerTest {
         afterwards.sendCreate(1, 1, "/a");
         afterwards.reply(1, 1, ScriptedHistory.zxid(4), new Response.Path("/a"));
         afterwards.sendCreate(2, 1, "/b");
-        finds("I-WRITES-LIN", () -> afterwards.create(S2, 1, "/b"));
+        assertViolates("I-WRITES-LIN", () -> afterwards.create(S2, 1, "/b"));
     }
 
     @Test
     void findsAWriteWhoseTxnIsNotWhatWasAsked() {
-        history.openSession(1, S1);
         history.sendCreate(1, 1, "/a");
-        finds("I-WRITES-LIN", () -> history.create(S1, 1, "/b"));
+        assertViolates("I-WRITES-LIN", () -> history.create(S1, 1, "/b"));
     }
 
     @Test
     void findsAConditionalWriteThatShouldHaveFailed() {
-        history.openSession(1, S1);
         history.created(1, S1, 1, "/a");
         history.send(1, 2, new Request.SetData("/a", ScriptedHistory.data(1), 7));
-        finds("I-WRITES-LIN", () -> history.setData(S1, 2, "/a", 1));
+        assertViolates("I-WRITES-LIN", () -> history.setData(S1, 2, "/a", 1));
     }
 
     @Test
     void findsASuccessfulWriteReportedAsFailed() {
-        history.openSession(1, S1);
         history.sendCreate(1, 1, "/a");
         Zxid created = history.create(S1, 1, "/a");
-        finds("I-WRITES-LIN", () -> history.reply(1, 1, created, ErrorCode.NODE_EXISTS, new Response.Empty()));
+        assertViolates("I-WRITES-LIN", () -> history.reply(1, 1, created, ErrorCode.NODE_EXISTS, new Response.Empty()));
     }
 
     @Test
     void findsAWriteThatTookEffectThroughTheServerItsSessionHasLeft() {
-        history.openSession(1, S1);
         history.sendCreate(1, 1, "/late");
         history.resume(2, S1, ScriptedHistory.zxid(1));
         history.created(2, S1, 2, "/a");
-        finds("I-MOVED", () -> history.create(S1, 1, "/late"));
+        assertViolates("I-MOVED", () -> history.create(S1, 1, "/late"));
     }
 
     @Test
     void acceptsAWriteThatIsRefusedBecauseItsSessionHasMoved() {
-        history.openSession(1, S1);
         history.sendCreate(1, 1, "/late");
         history.resume(2, S1, ScriptedHistory.zxid(1));
         history.created(2, S1, 2, "/a");
@@ -168,90 +153,84 @@ final class HistoryCheckerTest {
 
     @Test
     void findsAnswersInAnotherOrder() {
-        history.openSession(1, S1);
         history.sendGetData(1, 1, "/", false);
         history.sendGetData(1, 2, "/", false);
-        finds("I-FIFO", () -> history.replyData(1, 2, ScriptedHistory.zxid(1), "/"));
+        assertViolates("I-FIFO", () -> history.replyData(1, 2, ScriptedHistory.zxid(1), "/"));
     }
 
     @Test
     void findsAnAnswerThatCameTwice() {
-        history.openSession(1, S1);
         history.reads(1, 1, ScriptedHistory.zxid(1), "/", false);
-        finds("I-REPLY-ONCE", () -> history.replyData(1, 1, ScriptedHistory.zxid(1), "/"));
+        assertViolates("I-REPLY-ONCE", () -> history.replyData(1, 1, ScriptedHistory.zxid(1), "/"));
     }
 
     @Test
     void findsAStaleRead() {
-        history.openSession(1, S1);
         history.created(1, S1, 1, "/a");
         history.changed(1, S1, 2, "/a", 1);
         Zxid newest = history.changed(1, S1, 3, "/a", 2);
         history.sendGetData(1, 4, "/a", false);
         var old = Objects.requireNonNull(
                 history.reference.at(ScriptedHistory.zxid(3)).find("/a"));
-        finds("I-READ-VALID", () -> history.reply(1, 4, newest, new Response.Data(old.data(), old.clientStat())));
+        assertViolates(
+                "I-READ-VALID", () -> history.reply(1, 4, newest, new Response.Data(old.data(), old.clientStat())));
     }
 
     @Test
     void findsAStateOlderThanOneSeenBefore() {
-        history.openSession(1, S1);
         Zxid first = history.created(1, S1, 1, "/a");
         history.created(1, S1, 2, "/b");
         history.sendGetData(1, 3, "/a", false);
-        finds("I-MONOTONIC", () -> history.replyData(1, 3, first, "/a"));
+        assertViolates("I-MONOTONIC", () -> history.replyData(1, 3, first, "/a"));
     }
 
     @Test
     void findsAStateOlderThanOneSeenOnAnotherConnection() {
-        history.openSession(1, S1);
         Zxid first = history.created(1, S1, 1, "/a");
         Zxid second = history.created(1, S1, 2, "/b");
         history.disconnect(1);
         history.resume(2, S1, second);
         history.sendGetData(2, 3, "/a", false);
-        finds("I-MONOTONIC", () -> history.replyData(2, 3, first, "/a"));
+        assertViolates("I-MONOTONIC", () -> history.replyData(2, 3, first, "/a"));
     }
 
     @Test
     void findsASyncThatMissesAWriteOfSomebodyElse() {
-        history.openSession(1, S1);
         history.openSession(2, S2);
         history.created(1, S1, 1, "/a");
         history.send(2, 1, new Request.PathOnly(OpCode.SYNC, "/a"));
-        finds("I-SYNC", () -> history.reply(2, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
+        assertViolates("I-SYNC", () -> history.reply(2, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
     }
 
     @Test
     void findsAnAnswerInASessionThatIsOver() {
-        history.openSession(1, S1);
         history.sendGetData(1, 1, "/", false);
         Zxid closed = history.commit(S1, 0, new Txn.CloseSession(List.of()));
-        finds("I-SESSION-LIFE", () -> history.replyData(1, 1, closed, "/"));
+        assertViolates("I-SESSION-LIFE", () -> history.replyData(1, 1, closed, "/"));
     }
 
     // ---- offline mode
 
     @Test
     void acceptsACorrectHistoryOffline() {
-        ScriptedHistory afterwards = new ScriptedHistory(false);
-        afterwards.connecting(1, SessionId.NONE, Zxid.ZERO);
-        afterwards.connected(1, S1);
-        afterwards.sendCreate(1, 1, "/a");
-        afterwards.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a"));
-        afterwards.commit(S1, 0, new Txn.CreateSession(4000));
+        ScriptedHistory afterwards = offlineWithAnAcknowledgedCreate();
         afterwards.create(S1, 1, "/a");
         afterwards.historyChecker().ended();
     }
 
     @Test
     void findsALostAcknowledgedWriteOffline() {
+        ScriptedHistory afterwards = offlineWithAnAcknowledgedCreate();
+        assertViolates("I-ACKED", () -> afterwards.historyChecker().ended());
+    }
+
+    private static ScriptedHistory offlineWithAnAcknowledgedCreate() {
         ScriptedHistory afterwards = new ScriptedHistory(false);
         afterwards.connecting(1, SessionId.NONE, Zxid.ZERO);
         afterwards.connected(1, S1);
         afterwards.sendCreate(1, 1, "/a");
         afterwards.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a"));
         afterwards.commit(S1, 0, new Txn.CreateSession(4000));
-        finds("I-ACKED", () -> afterwards.historyChecker().ended());
+        return afterwards;
     }
 }

@@ -26,13 +26,11 @@ final class ScriptedHistory {
 
     final Reference reference = new Reference();
     private final HistoryChecker historyChecker;
-    private final Recorder recorder;
     private long now;
     private int counter;
 
     ScriptedHistory(boolean live) {
         historyChecker = live ? HistoryChecker.live(reference) : HistoryChecker.offline(reference);
-        recorder = historyChecker;
     }
 
     static Zxid zxid(int counter) {
@@ -84,12 +82,12 @@ final class ScriptedHistory {
 
     void connecting(long connection, SessionId session, byte[] password, Zxid seen) {
         ConnectRequest request = new ConnectRequest(0, seen, 4000, session, password, true, false);
-        recorder.record(new io.quorate.simulation.history.ClientEvent.Connecting(
-                connection, ++now, (int) connection, new ServerId(connection), request));
+        historyChecker.record(
+                new ClientEvent.Connecting(connection, ++now, (int) connection, new ServerId(connection), request));
     }
 
     void connected(long connection, SessionId session) {
-        recorder.record(new io.quorate.simulation.history.ClientEvent.Connected(
+        historyChecker.record(new ClientEvent.Connected(
                 connection, ++now, new ConnectResponse(4000, session, session.password(), true, false)));
     }
 
@@ -99,12 +97,12 @@ final class ScriptedHistory {
     }
 
     void send(long connection, int xid, Request request) {
-        recorder.record(new io.quorate.simulation.history.ClientEvent.RequestSent(connection, ++now, xid, request));
+        historyChecker.record(new ClientEvent.RequestSent(connection, ++now, xid, request));
     }
 
     void reply(long connection, int xid, Zxid zxid, ErrorCode error, Response body) {
-        recorder.record(new io.quorate.simulation.history.ClientEvent.ReplyReceived(
-                connection, ++now, new ServerMessage.Reply(xid, zxid, error, body)));
+        historyChecker.record(
+                new ClientEvent.ReplyReceived(connection, ++now, new ServerMessage.Reply(xid, zxid, error, body)));
     }
 
     void reply(long connection, int xid, Zxid zxid, Response body) {
@@ -112,12 +110,12 @@ final class ScriptedHistory {
     }
 
     void event(long connection, EventType type, String path, Zxid zxid) {
-        recorder.record(new io.quorate.simulation.history.ClientEvent.EventReceived(
-                connection, ++now, new ServerMessage.Notification(type, path, zxid)));
+        historyChecker.record(
+                new ClientEvent.EventReceived(connection, ++now, new ServerMessage.Notification(type, path, zxid)));
     }
 
     void disconnect(long connection) {
-        recorder.record(new io.quorate.simulation.history.ClientEvent.Lost(connection, ++now));
+        historyChecker.record(new ClientEvent.Lost(connection, ++now));
     }
 
     // ---- common requests and replies

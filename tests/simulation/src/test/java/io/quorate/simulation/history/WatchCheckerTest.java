@@ -2,7 +2,7 @@ package io.quorate.simulation.history;
 
 import static io.quorate.simulation.history.ScriptedHistory.S1;
 import static io.quorate.simulation.history.ScriptedHistory.S2;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static io.quorate.simulation.report.Violations.assertViolates;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
@@ -14,10 +14,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.InvariantViolation;
 import java.util.List;
-import org.assertj.core.api.Assertions;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +28,6 @@ final class WatchCheckerTest {
         history.openSession(1, S1);
         history.openSession(2, S2);
         created = history.created(2, S2, 1, "/a");
-    }
-
-    private static void finds(String invariant, ThrowingCallable error) {
-        assertThatExceptionOfType(InvariantViolation.class)
-                .isThrownBy(error)
-                .satisfies(violation ->
-                        Assertions.assertThat(violation.invariant()).isEqualTo(invariant));
     }
 
     private void addWatch(int xid, String path, int mode) {
@@ -71,7 +61,7 @@ final class WatchCheckerTest {
         history.reads(1, 1, created, "/a", true);
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
         history.sendGetData(1, 2, "/a", false);
-        finds("I-WATCH", () -> history.replyData(1, 2, changed, "/a"));
+        assertViolates("I-WATCH", () -> history.replyData(1, 2, changed, "/a"));
     }
 
     @Test
@@ -79,7 +69,7 @@ final class WatchCheckerTest {
         addWatch(1, "/a", 0);
         history.changed(2, S2, 2, "/a", 1);
         Zxid second = history.changed(2, S2, 3, "/a", 2);
-        finds("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
     }
 
     @Test
@@ -88,7 +78,7 @@ final class WatchCheckerTest {
         Zxid first = history.changed(2, S2, 2, "/a", 1);
         history.event(1, EventType.DATA_CHANGED, "/a", first);
         Zxid second = history.changed(2, S2, 3, "/a", 2);
-        finds("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
     }
 
     @Test
@@ -96,7 +86,7 @@ final class WatchCheckerTest {
         addWatch(1, "/a", 0);
         Zxid first = history.changed(2, S2, 2, "/a", 1);
         history.event(1, EventType.DATA_CHANGED, "/a", first);
-        finds("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", first));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", first));
     }
 
     @Test
@@ -106,7 +96,8 @@ final class WatchCheckerTest {
         afterwards.connected(1, S1);
         afterwards.send(1, 1, new Request.Bare(OpCode.PING));
         afterwards.reply(1, 1, ScriptedHistory.zxid(7), new Response.Empty());
-        finds("I-WATCH-ORDER", () -> afterwards.event(1, EventType.DATA_CHANGED, "/a", ScriptedHistory.zxid(7)));
+        assertViolates(
+                "I-WATCH-ORDER", () -> afterwards.event(1, EventType.DATA_CHANGED, "/a", ScriptedHistory.zxid(7)));
     }
 
     @Test
@@ -114,13 +105,13 @@ final class WatchCheckerTest {
         addWatch(1, "/", 0);
         addWatch(2, "/", 1);
         Zxid both = history.created(2, S2, 2, "/b");
-        finds("I-WATCH", () -> history.event(1, EventType.CHILDREN_CHANGED, "/", both));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.CHILDREN_CHANGED, "/", both));
     }
 
     @Test
     void findsAnEventWithoutAWatch() {
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
-        finds("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
     }
 
     @Test
@@ -129,14 +120,14 @@ final class WatchCheckerTest {
         history.send(1, 2, new Request.WatchSelection(OpCode.REMOVE_WATCHES, "/a", 3));
         history.reply(1, 2, created, new Response.Empty());
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
-        finds("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
     }
 
     @Test
     void findsAWatchThatIsForgotten() {
         history.reads(1, 1, created, "/a", true);
         history.send(1, 2, new Request.WatchSelection(OpCode.CHECK_WATCHES, "/a", 2));
-        finds("I-READ-VALID", () -> history.reply(1, 2, created, ErrorCode.NO_WATCHER, new Response.Empty()));
+        assertViolates("I-READ-VALID", () -> history.reply(1, 2, created, ErrorCode.NO_WATCHER, new Response.Empty()));
     }
 
     @Test
@@ -146,7 +137,7 @@ final class WatchCheckerTest {
         history.send(2, 2, new Request.Create(OpCode.CREATE, "/b", ScriptedHistory.data(0), List.copyOf(acl), 0, 0));
         Zxid secret =
                 history.commit(S2, 2, new Txn.Create(OpCode.CREATE, "/b", ScriptedHistory.data(0), acl, false, 2, 0));
-        finds("I-WATCH", () -> history.event(1, EventType.CREATED, "/b", secret));
+        assertViolates("I-WATCH", () -> history.event(1, EventType.CREATED, "/b", secret));
     }
 
     // ---- after a reconnect
@@ -166,7 +157,7 @@ final class WatchCheckerTest {
         history.reads(1, 1, created, "/a", true);
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
         setWatches(3, 2, created);
-        finds("I-WATCH", () -> history.reply(3, 2, changed, new Response.Empty()));
+        assertViolates("I-WATCH", () -> history.reply(3, 2, changed, new Response.Empty()));
     }
 
     @Test
@@ -174,7 +165,7 @@ final class WatchCheckerTest {
         history.reads(1, 1, created, "/a", true);
         setWatches(3, 2, created);
         history.event(3, EventType.DATA_CHANGED, "/a", Zxid.UNKNOWN);
-        finds("I-WATCH", () -> history.reply(3, 2, created, new Response.Empty()));
+        assertViolates("I-WATCH", () -> history.reply(3, 2, created, new Response.Empty()));
     }
 
     @Test
@@ -184,6 +175,6 @@ final class WatchCheckerTest {
         history.reply(3, 2, created, new Response.Empty());
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
         history.sendGetData(3, 3, "/a", false);
-        finds("I-WATCH", () -> history.replyData(3, 3, changed, "/a"));
+        assertViolates("I-WATCH", () -> history.replyData(3, 3, changed, "/a"));
     }
 }

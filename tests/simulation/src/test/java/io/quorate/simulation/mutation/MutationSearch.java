@@ -11,13 +11,7 @@ import java.util.function.LongFunction;
 
 /// Searches for a seed that detects a mutation. Not thread-safe.
 final class MutationSearch implements Closeable {
-    private final Path root;
     private final MutantCompiler compiler = new MutantCompiler();
-
-    /// @param root the root of the repository
-    MutationSearch(Path root) {
-        this.root = root;
-    }
 
     /// Finds the root of the repository, starting at the working directory.
     static Path root() {
@@ -94,7 +88,7 @@ final class MutationSearch implements Closeable {
 
     /// The original text of a source file.
     String source(String path) throws IOException {
-        return Files.readString(root.resolve(path));
+        return Files.readString(root().resolve(path));
     }
 
     /// Compiles the classes that the mutation changes.

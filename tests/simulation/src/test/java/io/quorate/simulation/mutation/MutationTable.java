@@ -68,7 +68,7 @@ final class MutationTable {
     }
 
     private static Result search(Mutation mutation, long seeds) throws IOException {
-        try (MutationSearch search = new MutationSearch(MutationSearch.root())) {
+        try (MutationSearch search = new MutationSearch()) {
             return search.find(mutation, 1, seeds);
         }
     }

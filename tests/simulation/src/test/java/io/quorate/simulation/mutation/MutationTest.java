@@ -20,7 +20,7 @@ final class MutationTest {
     private static final int SEEDS = 10_000;
     private static final int FEW_SEEDS = 20;
 
-    private final MutationSearch search = new MutationSearch(MutationSearch.root());
+    private final MutationSearch search = new MutationSearch();
 
     @AfterEach
     void closeSearch() throws IOException {

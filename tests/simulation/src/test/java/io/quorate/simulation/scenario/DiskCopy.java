@@ -46,10 +46,15 @@ final class DiskCopy {
 
     /// The tree of a new server plus one znode, at txn 5 of epoch 1.
     static Tree stateWith(String path, StoredStat stat) {
+        return stateAt(Zxid.of(1, 5), List.of(new ZnodeImage(path, new byte[0], null, stat)));
+    }
+
+    /// The tree of a new server plus these znodes.
+    static Tree stateAt(Zxid zxid, List<ZnodeImage> znodes) {
         TreeBuilder builder = new TreeBuilder();
         Tree.initial().znodes().forEachRemaining(builder::znode);
-        builder.znode(new ZnodeImage(path, new byte[0], null, stat));
-        return builder.build(Zxid.of(1, 5));
+        znodes.forEach(builder::znode);
+        return builder.build(zxid);
     }
 
     /// The same disk with `zookeeper.snapshot.trust.empty` set.

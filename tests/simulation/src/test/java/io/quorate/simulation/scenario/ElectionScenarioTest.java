@@ -34,8 +34,7 @@ final class ElectionScenarioTest {
         }
 
         scenario.launch(leader);
-        scenario.assertConverges();
-        scenario.assertAllHave("/committed");
+        scenario.assertConvergesWith("/committed");
     }
 
     private static int[] append(int[] some, int another) {
@@ -52,8 +51,7 @@ final class ElectionScenarioTest {
         int leader = scenario.leader();
         int[] followers = scenario.followers();
         for (int follower : followers) {
-            scenario.crash(follower);
-            scenario.start(follower);
+            scenario.restart(follower);
             scenario.isolate(follower);
             scenario.awaitLooking(follower);
             scenario.heal();
@@ -132,8 +130,7 @@ final class ElectionScenarioTest {
             scenario.awaitLeader(scenario.others(leader));
             scenario.launch(leader);
         }
-        scenario.assertConverges();
-        scenario.assertAllHave("/n0", "/n1", "/n2", "/n3", "/n4", "/n5");
+        scenario.assertConvergesWith("/n0", "/n1", "/n2", "/n3", "/n4", "/n5");
     }
 
     /// A leader is paused while the others elect a new one. When it resumes, it briefly still acts as leader,
@@ -150,8 +147,7 @@ final class ElectionScenarioTest {
         scenario.client(leader).create("/b");
         scenario.pass(60);
         assertThat(late.isAnswered()).isFalse();
-        scenario.assertConverges();
-        scenario.assertAllHave("/a", "/b");
+        scenario.assertConvergesWith("/a", "/b");
         scenario.assertNoneHas("/late");
     }
 }

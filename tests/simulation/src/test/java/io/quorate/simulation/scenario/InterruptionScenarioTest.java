@@ -102,13 +102,16 @@ final class InterruptionScenarioTest {
 
         // Force a different leader.
         scenario.crash(leader);
+        assertRecoversWithoutTheLeader(scenario, learner, other);
+        return crashed;
+    }
+
+    private static void assertRecoversWithoutTheLeader(Scenario scenario, int learner, int other) {
         scenario.start(learner, other);
         scenario.client(other).create("/after");
         scenario.crash(learner);
-        scenario.assertConverges();
-        scenario.assertAllHave("/common", "/after");
+        scenario.assertConvergesWith("/common", "/after");
         scenario.assertNoneHas("/orphan");
-        return crashed;
     }
 
     /// @return a stopped server that will need this kind of synchronization
@@ -127,9 +130,7 @@ final class InterruptionScenarioTest {
             }
             case "TRUNC" -> {
                 int learner = scenario.leader();
-                ScriptedClient client = scenario.client(learner);
-                client.create("/common");
-                scenario.logsAloneAndCrashes(learner, client, "/orphan");
+                scenario.crashWithOrphan(learner);
                 yield learner;
             }
             default -> {
@@ -169,30 +170,16 @@ final class InterruptionScenarioTest {
         int learner = prepare(scenario, kind);
         int leader = scenario.awaitLeader(scenario.others(learner));
         int other = scenario.others(learner, leader)[0];
-        boolean[] begun = {false};
-        scenario.rule(
-                learner,
-                what -> {
-                    if (!begun[0] && FIRST_SYNC_PACKET.test(what)) {
-                        begun[0] = true;
-                        scenario.faults().powerOffInOperation(learner, operation);
-                    }
-                    return false;
-                },
-                Interceptor.Decision.PASS);
+        Match.Latch begun = scenario.onFirst(
+                learner, FIRST_SYNC_PACKET, () -> scenario.faults().powerOffInOperation(learner, operation));
         scenario.launch(learner);
-        scenario.until("the synchronization begins", () -> begun[0]);
+        scenario.until("the synchronization begins", begun::hasMatched);
         scenario.until(
                 "it is over",
                 () -> scenario.isServing(learner) || scenario.machine(learner).isDown());
         boolean failed = !scenario.isUp(learner);
         scenario.crash(learner, leader);
-        scenario.start(learner, other);
-        scenario.client(other).create("/after");
-        scenario.crash(learner);
-        scenario.assertConverges();
-        scenario.assertAllHave("/common", "/after");
-        scenario.assertNoneHas("/orphan");
+        assertRecoversWithoutTheLeader(scenario, learner, other);
         return failed;
     }
 
@@ -230,10 +217,8 @@ final class InterruptionScenarioTest {
 
         int[] others = scenario.others(leader);
         scenario.awaitServing(others);
-        scenario.crash(learner);
-        scenario.start(learner);
-        scenario.assertConverges();
-        scenario.assertAllHave("/after");
+        scenario.restart(learner);
+        scenario.assertConvergesWith("/after");
         scenario.assertNoneHas("/ephemeral");
     }
 
@@ -250,8 +235,7 @@ final class InterruptionScenarioTest {
         scenario.crash(learner);
         client.create("/a");
         client.create("/b");
-        scenario.crash(old, other);
-        scenario.start(old, other);
+        scenario.restart(old, other);
 
         Predicate<Object> adoption =
                 what -> what instanceof Effect.SaveEpochs(long accepted, long current) && accepted == current;
@@ -267,8 +251,7 @@ final class InterruptionScenarioTest {
 
         scenario.crash(scenario.leader());
         scenario.launch(learner);
-        scenario.assertConverges();
-        scenario.assertAllHave("/a", "/b");
+        scenario.assertConvergesWith("/a", "/b");
     }
 
     /// How far a prospective leader gets.
@@ -293,15 +276,12 @@ final class InterruptionScenarioTest {
         for (boolean othersWrite : new boolean[] {false, true}) {
             Scenario scenario = Scenario.of(3, 2, 500).startAll();
             int orphaned = scenario.leader();
-            ScriptedClient client = scenario.client(orphaned);
-            client.create("/common");
-            scenario.logsAloneAndCrashes(orphaned, client, "/orphan");
+            ScriptedClient client = scenario.crashWithOrphan(orphaned);
             int[] others = scenario.others(orphaned);
             scenario.crash(others);
 
             // The server is elected for its newer history, and then receives nothing more.
-            Match.Latch lastMessage = new Match.Latch(Match.receives(reached.lastMessage));
-            scenario.rule(orphaned, lastMessage, Interceptor.Decision.PASS);
+            Match.Latch lastMessage = scenario.watch(orphaned, Match.receives(reached.lastMessage));
             scenario.drop(orphaned, Match.receives(reached.lastMessage));
             scenario.launch(orphaned);
             scenario.awaitLooking(orphaned);
@@ -314,8 +294,7 @@ final class InterruptionScenarioTest {
             }
             scenario.clearRules();
             scenario.heal();
-            scenario.assertConverges();
-            scenario.assertAllHave("/common");
+            scenario.assertConvergesWith("/common");
             if (reached != Reached.NEWLEADER_QUORUM) {
                 scenario.assertNoneHas("/orphan");
             }
@@ -339,33 +318,21 @@ final class InterruptionScenarioTest {
 
         // When the learner acknowledges NEWLEADER, heal the other follower's link so that its ACK arrives
         // first.
-        Match.Latch acknowledged = new Match.Latch(Match.sends(PeerMessage.Ack.class));
-        Match.Latch inStep = new Match.Latch(Match.receives(PeerMessage.UpToDate.class));
-        boolean[] between = {false};
-        scenario.rule(
+        Match.Latch acknowledged = scenario.onFirst(learner, Match.sends(PeerMessage.Ack.class), () -> {
+            scenario.heal();
+            scenario.faults().slowDown(learner, leader, 20);
+        });
+        Match.Latch inStep = scenario.watch(learner, Match.receives(PeerMessage.UpToDate.class));
+        Match.Latch between = scenario.watch(
                 learner,
-                what -> {
-                    boolean before = acknowledged.hasMatched();
-                    acknowledged.test(what);
-                    if (acknowledged.hasMatched() && !before) {
-                        scenario.heal();
-                        scenario.faults().slowDown(learner, leader, 20);
-                    }
-                    inStep.test(what);
-                    between[0] |= Match.receives(PeerMessage.Commit.class).test(what)
-                            && acknowledged.hasMatched()
-                            && !inStep.hasMatched();
-                    return false;
-                },
-                Interceptor.Decision.PASS);
+                Match.receives(PeerMessage.Commit.class).and(_ -> acknowledged.hasMatched() && !inStep.hasMatched()));
         scenario.launch(learner);
         scenario.awaitServing(learner);
-        assertThat(between[0]).as("the commit came between").isTrue();
+        assertThat(between.hasMatched()).as("the commit came between").isTrue();
         scenario.passMillis(500);
         assertThat(pending.isAnswered()).isTrue();
         assertThat(scenario.tree(learner).zxid())
                 .isEqualTo(scenario.tree(leader).zxid());
-        scenario.assertConverges();
-        scenario.assertAllHave("/a", "/b", "/pending");
+        scenario.assertConvergesWith("/a", "/b", "/pending");
     }
 }

@@ -9,7 +9,11 @@ import org.junit.jupiter.api.Test;
 final class LowBandwidthScenarioTest {
     private static final String LARGE = "x".repeat(60_000);
 
-    private final Scenario scenario = Scenario.lowBandwidth(3, 2000);
+    private final Scenario scenario = Scenario.of(3, settings -> {
+        settings.bytesPerSecond = 2000;
+        settings.initLimitTicks = 5;
+        settings.recentTxns = 2; // so that leaders send snapshots
+    });
 
     private ScriptedClient writer(int server) {
         ScriptedClient client = scenario.client(server);
@@ -28,8 +32,7 @@ final class LowBandwidthScenarioTest {
         scenario.start(3);
         assertThat(scenario.syncModeOf(3)).isEqualTo("snap");
         assertThat(scenario.world().counters().get("synchronization SNAP")).isEqualTo(1);
-        scenario.assertConverges();
-        scenario.assertAllHave("/large1", "/large2");
+        scenario.assertConvergesWith("/large1", "/large2");
     }
 
     @Test
@@ -44,8 +47,7 @@ final class LowBandwidthScenarioTest {
 
         assertThat(scenario.world().counters().get("synchronization resumed SNAP+DIFF"))
                 .isEqualTo(1);
-        scenario.assertConverges();
-        scenario.assertAllHave("/large1", "/meanwhile1", "/meanwhile2");
+        scenario.assertConvergesWith("/large1", "/meanwhile1", "/meanwhile2");
     }
 
     @Test
@@ -99,8 +101,7 @@ final class LowBandwidthScenarioTest {
         scenario.crash(1, 2);
 
         scenario.start(1, 3);
-        scenario.assertConverges();
-        scenario.assertAllHave("/large1", "/large2");
+        scenario.assertConvergesWith("/large1", "/large2");
     }
 
     @Test

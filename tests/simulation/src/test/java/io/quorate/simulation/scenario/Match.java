@@ -12,20 +12,25 @@ final class Match {
     /// Records whether a predicate has matched. Always returns false, so its rule never applies.
     static final class Latch implements Predicate<Object> {
         private final Predicate<Object> moment;
-        private int times;
+        private final Runnable onFirstMatch;
+        private boolean matched;
 
-        Latch(Predicate<Object> moment) {
+        Latch(Predicate<Object> moment, Runnable onFirstMatch) {
             this.moment = moment;
+            this.onFirstMatch = onFirstMatch;
         }
 
         @Override
         public boolean test(Object what) {
-            times += moment.test(what) ? 1 : 0;
+            if (!matched && moment.test(what)) {
+                matched = true;
+                onFirstMatch.run();
+            }
             return false;
         }
 
         boolean hasMatched() {
-            return times > 0;
+            return matched;
         }
     }
 

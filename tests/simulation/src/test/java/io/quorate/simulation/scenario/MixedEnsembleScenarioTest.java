@@ -7,8 +7,7 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.simulation.world.ZooKeeperBug;
-import io.quorate.tree.Tree;
-import io.quorate.tree.TreeBuilder;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,8 +36,7 @@ final class MixedEnsembleScenarioTest {
         ScriptedClient later = scenario.client(own);
         later.create("/second");
         later.sync();
-        scenario.assertConverges();
-        scenario.assertAllHave("/first", "/second");
+        scenario.assertConvergesWith("/first", "/second");
     }
 
     /// I-LOG-CONTIGUOUS, I-DIGEST: the leader's log has an uncommitted txn, followed by a gap that a snapshot
@@ -71,8 +69,7 @@ final class MixedEnsembleScenarioTest {
         scenario.until(
                 "server 1 has detected the mismatch",
                 () -> scenario.isServing(1) && scenario.tree(1).find("/orphan") == null);
-        scenario.assertConverges();
-        scenario.assertAllHave("/common", "/y1", "/y2", "/next");
+        scenario.assertConvergesWith("/common", "/y1", "/y2", "/next");
         scenario.assertNoneHas("/orphan");
     }
 
@@ -93,8 +90,7 @@ final class MixedEnsembleScenarioTest {
             client.createAsync("/c" + i);
             scenario.pass(1);
         }
-        scenario.assertConverges();
-        scenario.assertAllHave("/c0", "/c8", "/c24");
+        scenario.assertConvergesWith("/c0", "/c8", "/c24");
     }
 
     /// I-DIGEST: the leader removes a znode without a txn. Its followers detect that with the next txn. They
@@ -102,11 +98,9 @@ final class MixedEnsembleScenarioTest {
     @Test
     void followersDetectATreeChangeWithoutATxn() {
         Scenario scenario = Scenario.mixed(3, THIRD, ZooKeeperBug.REMOVES_WITHOUT_TXN);
-        TreeBuilder past = new TreeBuilder();
-        Tree.initial().znodes().forEachRemaining(past::znode);
         StoredStat ofNobody = new StoredStat(1, 1, 0, 0, 0, 0, 0, 0x77, 1);
-        past.znode(new ZnodeImage("/ephemeral", new byte[0], Acl.OPEN, ofNobody));
-        scenario.beginWith(past.build(Zxid.of(1, 1)));
+        ZnodeImage ephemeral = new ZnodeImage("/ephemeral", new byte[0], Acl.OPEN, ofNobody);
+        scenario.beginWith(DiskCopy.stateAt(Zxid.of(1, 1), List.of(ephemeral)));
         scenario.startAll();
         assertThat(scenario.leader()).isEqualTo(3);
         assertThat(scenario.tree(1).find("/ephemeral")).isNotNull();
@@ -138,16 +132,8 @@ final class MixedEnsembleScenarioTest {
         scenario.awaitServing(5);
         client.create("/z3");
         scenario.pass(1);
-        scenario.crash(5);
-        scenario.start(5);
-        scenario.assertConverges();
-        for (int own = 1; own <= 4; own++) {
-            for (String path : new String[] {"/before", "/z1", "/z2", "/z3"}) {
-                assertThat(scenario.tree(own).find(path))
-                        .as(path + " on " + own)
-                        .isNotNull();
-            }
-        }
+        scenario.restart(5);
+        scenario.assertConvergesWith("/before", "/z1", "/z2", "/z3");
     }
 
     /// I-LIVENESS: for each bug of the third server, the other two keep serving and agree, although the third

@@ -7,11 +7,13 @@ import org.junit.jupiter.api.Test;
 
 /// Servers without a leader, and clients that allow read-only mode.
 final class ReadOnlyScenarioTest {
+    private final Scenario scenario =
+            Scenario.of(3, settings -> settings.readOnlyMode = true).startAll();
+
     /// I-DURABLE: sessions are opened and closed on a read-only server. They add no txns, so when that server
     /// leads again, it does not truncate committed txns on its followers.
     @Test
     void sessionsWithoutALeaderLeaveNoTrace() {
-        Scenario scenario = Scenario.withReadOnlyMode(3).startAll();
         assertThat(scenario.leader()).isEqualTo(3);
         scenario.client(3).create("/committed");
         scenario.pass(1);
@@ -27,8 +29,7 @@ final class ReadOnlyScenarioTest {
         assertThat(scenario.leader()).isEqualTo(3);
         assertThat(scenario.syncModeOf(1)).isEqualTo("diff");
         scenario.client(3).create("/next");
-        scenario.assertConverges();
-        scenario.assertAllHave("/committed", "/next");
+        scenario.assertConvergesWith("/committed", "/next");
         scenario.assertNoneHas("/written");
     }
 
@@ -36,10 +37,7 @@ final class ReadOnlyScenarioTest {
     /// from a client that has seen this txn, and report its session as expired.
     @Test
     void aReadOnlyServerMayExposeATxnThatIsTruncatedLater() {
-        Scenario scenario = Scenario.withReadOnlyMode(3).startAll();
-        ScriptedClient client = scenario.client(3);
-        client.create("/common");
-        scenario.logsAloneAndCrashes(3, client, "/orphan");
+        scenario.crashWithOrphan(3);
         scenario.isolate(3);
         scenario.launch(3);
         ScriptedClient reader = scenario.readOnlyClient(3);
@@ -50,8 +48,7 @@ final class ReadOnlyScenarioTest {
         reader.connectTo(leader);
         assertThat(reader.isExpired()).isTrue();
         scenario.heal();
-        scenario.assertConverges();
-        scenario.assertAllHave("/common", "/next");
+        scenario.assertConvergesWith("/common", "/next");
         scenario.assertNoneHas("/orphan");
     }
 }

@@ -6,10 +6,13 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
-import io.quorate.simulation.world.Interceptor;
+import io.quorate.replica.NewSessions;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.Membership;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +22,13 @@ final class ReconfigurationScenarioTest {
     private static final int LEADER = 3;
 
     private static Scenario three(int... more) {
-        Scenario scenario = Scenario.reconfigurable(3, more.length).start(1, 2, 3);
+        return three(_ -> {}, more);
+    }
+
+    private static Scenario three(Consumer<EnsembleSettings.Builder> changes, int... more) {
+        Membership membership = new Membership(true, 0, more.length, false, 0);
+        Scenario scenario = Scenario.of(3, changes.andThen(settings -> settings.membership = membership));
+        scenario.start(1, 2, 3);
         scenario.install(more);
         assertThat(scenario.leader()).isEqualTo(LEADER);
         return scenario;
@@ -54,8 +63,7 @@ final class ReconfigurationScenarioTest {
         scenario.awaitLeader(1, 2);
         scenario.crash(LEADER);
         scenario.client(1).create("/after");
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/after");
+        scenario.assertConvergesWith("/before", "/after");
         assertThat(scenario.members()).containsExactly(1, 2);
     }
 
@@ -63,12 +71,10 @@ final class ReconfigurationScenarioTest {
     /// a session that the others cannot know.
     @Test
     void aLeaderThatIsRemovedBeginsNoSession() {
-        Scenario scenario = Scenario.reconfigurableWithLocalSessions(3).start(1, 2, 3);
-        assertThat(scenario.leader()).isEqualTo(LEADER);
+        Scenario scenario = three(settings -> settings.newSessions = NewSessions.UPGRADABLE);
         ScriptedClient local = scenario.client(LEADER);
         scenario.drop(1, Match.receives(PeerMessage.CommitAndActivate.class));
-        Match.Latch over = new Match.Latch(Match.sends(PeerMessage.CommitAndActivate.class));
-        scenario.rule(LEADER, over, Interceptor.Decision.PASS);
+        Match.Latch over = scenario.watch(LEADER, Match.sends(PeerMessage.CommitAndActivate.class));
         scenario.client(LEADER).reconfigureAsync("3");
         scenario.until("the leader has handed over", over::hasMatched);
         local.send(ScriptedClient.createRequest("/ephemeral", 1));
@@ -93,8 +99,7 @@ final class ReconfigurationScenarioTest {
         client.create("/by-the-new");
         scenario.crash(LEADER);
         scenario.client(scenario.awaitLeader(4, 5)).create("/by-the-newest");
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/by-the-new", "/by-the-newest");
+        scenario.assertConvergesWith("/before", "/by-the-new", "/by-the-newest");
         assertThat(scenario.members()).containsExactly(3, 4, 5);
     }
 
@@ -108,9 +113,7 @@ final class ReconfigurationScenarioTest {
         assertThat(changingPorts(scenario).await().error()).isEqualTo(ErrorCode.OK);
         scenario.client(scenario.awaitLeader(LEADER, 3 - away)).create("/without-it");
         scenario.start(away);
-        scenario.awaitServing(away);
-        scenario.assertConverges();
-        scenario.assertAllHave("/without-it");
+        scenario.assertConvergesWith("/without-it");
     }
 
     /// I-CONFIG-CHAIN: the leader crashes during a change of all ports, when none, one or both followers have
@@ -120,8 +123,7 @@ final class ReconfigurationScenarioTest {
     void serversFindOneAnotherWhicheverPortsTheyKnow(String receivers) {
         Scenario scenario = three();
         dropExceptFor(scenario, numbers(receivers), PeerMessage.CommitAndActivate.class);
-        Match.Latch said = new Match.Latch(Match.sends(PeerMessage.CommitAndActivate.class));
-        scenario.rule(LEADER, said, Interceptor.Decision.PASS);
+        Match.Latch said = scenario.watch(LEADER, Match.sends(PeerMessage.CommitAndActivate.class));
         changingPorts(scenario);
         scenario.until("the leader has sent the commit", said::hasMatched);
         scenario.passMillis(10);
@@ -129,9 +131,7 @@ final class ReconfigurationScenarioTest {
         scenario.clearRules();
         scenario.client(scenario.awaitLeader(1, 2)).create("/after");
         scenario.start(LEADER);
-        scenario.awaitServing(LEADER);
-        scenario.assertConverges();
-        scenario.assertAllHave("/after");
+        scenario.assertConvergesWith("/after");
     }
 
     private static ScriptedClient.Pending changingPorts(Scenario scenario) {
@@ -168,8 +168,7 @@ final class ReconfigurationScenarioTest {
             scenario.crash(1, 2);
             scenario.start(LEADER);
         }
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/after");
+        scenario.assertConvergesWith("/before", "/after");
         assertThat(scenario.members()).isIn(new int[] {1, 2, 3}, new int[] {3, 4, 5});
         if (receiving.size() == 4) {
             assertThat(scenario.members()).containsExactly(3, 4, 5);
@@ -191,12 +190,9 @@ final class ReconfigurationScenarioTest {
         dropExceptFor(scenario, receiving, PeerMessage.CommitAndActivate.class);
         List<Match.Latch> hearing = new ArrayList<>();
         for (int server : receiving) {
-            Match.Latch moment = new Match.Latch(Match.receives(PeerMessage.CommitAndActivate.class));
-            hearing.add(moment);
-            scenario.rule(server, moment, Interceptor.Decision.PASS);
+            hearing.add(scenario.watch(server, Match.receives(PeerMessage.CommitAndActivate.class)));
         }
-        Match.Latch said = new Match.Latch(Match.sends(PeerMessage.CommitAndActivate.class));
-        scenario.rule(LEADER, said, Interceptor.Decision.PASS);
+        Match.Latch said = scenario.watch(LEADER, Match.sends(PeerMessage.CommitAndActivate.class));
         client.reconfigureAsync("1,2", 4, 5);
         scenario.until(
                 "some servers have the commit",
@@ -207,8 +203,7 @@ final class ReconfigurationScenarioTest {
         scenario.client(scenario.awaitLeader(4, 5)).create("/after");
         scenario.crash(1, 2);
         scenario.start(LEADER);
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/after");
+        scenario.assertConvergesWith("/before", "/after");
         assertThat(scenario.members()).containsExactly(3, 4, 5);
     }
 
@@ -216,7 +211,7 @@ final class ReconfigurationScenarioTest {
     /// snapshot to a follower, and crashes before NEWLEADER announces the proposed configuration.
     @Test
     void aFollowerAdoptsTheConfigurationInASnapshot() {
-        Scenario scenario = Scenario.reconfigurableWithSmallCache(3).start(1, 2, 3);
+        Scenario scenario = three(settings -> settings.recentTxns = 2);
         int leader = scenario.fallBehind(1);
         ScriptedClient client = scenario.client(leader);
         scenario.drop(leader, Match.sends(PeerMessage.Proposal.class));
@@ -227,8 +222,7 @@ final class ReconfigurationScenarioTest {
         scenario.clearRules();
         scenario.crash(scenario.others(1, leader));
         scenario.killBefore(leader, Match.sends(PeerMessage.NewLeader.class));
-        Match.Latch installed = new Match.Latch(Match.handles(Event.SnapshotInstalled.class));
-        scenario.rule(1, installed, Interceptor.Decision.PASS);
+        Match.Latch installed = scenario.watch(1, Match.handles(Event.SnapshotInstalled.class));
         scenario.launch(leader, 1);
         scenario.awaitDown(leader);
         scenario.until("the snapshot is on disk", installed::hasMatched);
@@ -241,7 +235,9 @@ final class ReconfigurationScenarioTest {
     /// it.
     @Test
     void observersStayWithAMasterThatIsRemovedUntilItIsStopped() {
-        Scenario scenario = Scenario.reconfigurableWithObserverMasters(2, 2).startAll();
+        Membership twoObserversWithMasters = new Membership(true, 2, 0, true, 0);
+        Scenario scenario = Scenario.of(2, settings -> settings.membership = twoObserversWithMasters)
+                .startAll();
         int leader = scenario.leader();
         int master = 3 - leader;
         assertThat(scenario.status(master).learners().observers()).isEqualTo(2);
@@ -250,8 +246,7 @@ final class ReconfigurationScenarioTest {
         assertThat(scenario.status(master).learners().observers()).isEqualTo(2);
         scenario.crash(master);
         scenario.client(leader).create("/after");
-        scenario.assertConverges();
-        scenario.assertAllHave("/after");
+        scenario.assertConvergesWith("/after");
         assertThat(scenario.status(leader).learners().observers()).isEqualTo(2);
     }
 

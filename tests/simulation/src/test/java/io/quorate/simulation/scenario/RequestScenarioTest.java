@@ -15,11 +15,8 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
-import io.quorate.replica.Effect;
 import io.quorate.replica.EpochLimits;
-import io.quorate.simulation.world.Interceptor;
 import io.quorate.tree.Tree;
-import io.quorate.tree.TreeBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,8 +40,7 @@ final class RequestScenarioTest {
             assertThat(malformed.await().error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
             assertThat(next.await().error()).isEqualTo(ErrorCode.OK);
         }
-        scenario.assertConverges();
-        scenario.assertAllHave("/after1", "/after2", "/after3");
+        scenario.assertConvergesWith("/after1", "/after2", "/after3");
     }
 
     /// A txn would be too large for peers or for log recovery to read. It is not proposed: its client gets an
@@ -63,8 +59,7 @@ final class RequestScenarioTest {
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
         client.create("/after");
         scenario.crashAll();
-        scenario.assertConverges();
-        scenario.assertAllHave("/a", "/after");
+        scenario.assertConvergesWith("/a", "/after");
     }
 
     /// ZOOKEEPER-2623: a check outside a multi is rejected and creates no txn.
@@ -108,16 +103,7 @@ final class RequestScenarioTest {
         int leader = scenario.leader();
         ScriptedClient client = scenario.client(leader);
         client.create("/a");
-        boolean[] lost = {false};
-        scenario.rule(
-                leader,
-                what -> {
-                    boolean proposal = Match.sends(PeerMessage.Proposal.class).test(what);
-                    boolean first = proposal && !lost[0];
-                    lost[0] |= proposal;
-                    return first;
-                },
-                Interceptor.Decision.DROP);
+        scenario.dropFirst(leader, Match.sends(PeerMessage.Proposal.class));
         client.create("/lost-on-one-link");
         client.create("/next");
         scenario.until(
@@ -125,8 +111,7 @@ final class RequestScenarioTest {
                 () -> scenario.syncModeOf(1).equals("snap")
                         || scenario.syncModeOf(2).equals("snap")
                         || scenario.syncModeOf(3).equals("snap"));
-        scenario.assertConverges();
-        scenario.assertAllHave("/a", "/lost-on-one-link", "/next");
+        scenario.assertConvergesWith("/a", "/lost-on-one-link", "/next");
     }
 
     /// The same for a lost commit.
@@ -135,20 +120,10 @@ final class RequestScenarioTest {
         Scenario scenario = Scenario.unchecked(3).startAll();
         int leader = scenario.leader();
         ScriptedClient client = scenario.client(leader);
-        boolean[] lost = {false};
-        scenario.rule(
-                leader,
-                what -> {
-                    boolean commit = what instanceof Effect.SendToPeer(var _, PeerMessage.Commit _);
-                    boolean first = commit && !lost[0];
-                    lost[0] |= commit;
-                    return first;
-                },
-                Interceptor.Decision.DROP);
+        scenario.dropFirst(leader, Match.sends(PeerMessage.Commit.class));
         client.create("/lost-on-one-link");
         client.create("/next");
-        scenario.assertConverges();
-        scenario.assertAllHave("/lost-on-one-link", "/next");
+        scenario.assertConvergesWith("/lost-on-one-link", "/next");
     }
 
     /// ZOOKEEPER-4743: after an overflow, a version skips -1, which means any version.
@@ -177,10 +152,7 @@ final class RequestScenarioTest {
     @Test
     void anEpochThatUsedAllItsCountersIsFollowedByTheNext() {
         Zxid last = Zxid.of(1, Zxid.LAST_COUNTER);
-        Tree past = Tree.initial();
-        TreeBuilder builder = new TreeBuilder();
-        past.znodes().forEachRemaining(builder::znode);
-        Tree beforeLast = builder.build(new Zxid(last.value() - 3));
+        Tree beforeLast = DiskCopy.stateAt(new Zxid(last.value() - 3), List.of());
         Scenario scenario = Scenario.unchecked(3);
         scenario.beginWith(beforeLast, creation(beforeLast, 1), creation(beforeLast, 2), creation(beforeLast, 3));
 
@@ -192,14 +164,13 @@ final class RequestScenarioTest {
         scenario.crash(behind);
         client.create("/later");
         scenario.start(behind);
-        scenario.assertConverges();
-        scenario.assertAllHave("/c1", "/c2", "/c3", "/next", "/later");
+        scenario.assertConvergesWith("/c1", "/c2", "/c3", "/next", "/later");
     }
 
     @Test
     void anIdleLeaderRollsTheEpochOverWithoutFailingWrites() {
-        Scenario scenario =
-                Scenario.of(3, new EpochLimits(20, Zxid.LAST_COUNTER)).startAll();
+        Scenario scenario = Scenario.of(3, settings -> settings.epoch = new EpochLimits(20, Zxid.LAST_COUNTER))
+                .startAll();
         ScriptedClient client = scenario.client(scenario.leader());
         long epoch = client.create("/first").epoch();
         for (int i = 0; i < 21; i++) {
@@ -208,14 +179,13 @@ final class RequestScenarioTest {
         scenario.pass(5);
         ScriptedClient later = scenario.client(scenario.leader());
         assertThat(later.create("/next").epoch()).isEqualTo(epoch + 1);
-        scenario.assertConverges();
-        scenario.assertAllHave("/first", "/c20", "/next");
+        scenario.assertConvergesWith("/first", "/c20", "/next");
     }
 
     @Test
     void aLeaderStepsDownAtOnceWhenItsCounterIsExhausted() {
-        Scenario scenario =
-                Scenario.of(3, new EpochLimits(Zxid.LAST_COUNTER, 20)).startAll();
+        Scenario scenario = Scenario.of(3, settings -> settings.epoch = new EpochLimits(Zxid.LAST_COUNTER, 20))
+                .startAll();
         ScriptedClient client = scenario.client(scenario.leader());
         long epoch = client.create("/first").epoch();
         for (int i = 0; i < 40; i++) {
@@ -224,8 +194,7 @@ final class RequestScenarioTest {
         scenario.until("the client has lost its leader", () -> !client.isConnected());
         ScriptedClient later = scenario.client(scenario.leader());
         assertThat(later.create("/next").epoch()).isEqualTo(epoch + 1);
-        scenario.assertConverges();
-        scenario.assertAllHave("/first", "/next");
+        scenario.assertConvergesWith("/first", "/next");
     }
 
     private static LoggedTxn creation(Tree after, int number) {

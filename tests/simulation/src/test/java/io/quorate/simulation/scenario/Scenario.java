@@ -6,7 +6,6 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.replica.EpochLimits;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
@@ -19,13 +18,13 @@ import io.quorate.simulation.world.FaultInjector;
 import io.quorate.simulation.world.ForeignServer;
 import io.quorate.simulation.world.Interceptor;
 import io.quorate.simulation.world.Machine;
+import io.quorate.simulation.world.Membership;
 import io.quorate.simulation.world.RandomStreams;
-import io.quorate.simulation.world.SimulationListener;
 import io.quorate.simulation.world.Trace;
 import io.quorate.simulation.world.World;
 import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.simulation.world.ZooKeeperPeers;
-import io.quorate.simulation.zookeeper.ModelFactory;
+import io.quorate.simulation.zookeeper.ModelDisk;
 import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +49,8 @@ final class Scenario {
     private static final int NEVER = Integer.MAX_VALUE;
 
     private static final int TRACED_STEPS = 150;
+    /// The largest txn that a server with default settings can read.
+    private static final int LARGEST_TXN_BYTES = 2_097_150;
 
     private final @Nullable CheckedWorld checked;
     private final World world;
@@ -70,11 +72,11 @@ final class Scenario {
     /// Without checkers.
     private Scenario(EnsembleSettings setting) {
         checked = null;
-        List<SimulationListener> all = new ArrayList<>();
-        world = new World(setting, new RandomStreams(1), new CompositeListener(all), new ModelFactory());
+        CompositeListener listeners = new CompositeListener();
+        world = new World(setting, new RandomStreams(1), listeners, ModelDisk::at);
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
-        all.add(trace);
+        listeners.add(trace);
         List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
         environment = new ClientEnvironment(
                 world,
@@ -87,33 +89,6 @@ final class Scenario {
         world.setInterceptor(rules);
     }
 
-    /// An ensemble without checkers, for servers that start with existing data or receive illegal messages.
-    static Scenario unchecked(int servers) {
-        return new Scenario(ScenarioSettings.of(servers, 1000, 500));
-    }
-
-    /// A mixed ensemble whose ZooKeeper models have the given bugs.
-    ///
-    /// @param others a bit mask of the models; bit 0 is server 1
-    static Scenario mixed(int servers, long others, ZooKeeperBug... bugs) {
-        EnsembleSettings setting = ScenarioSettings.of(servers, 1000, 500)
-                .with(new ZooKeeperPeers(others, Set.of(bugs), ZooKeeperPeers.MIN_DEPTH_LIMIT));
-        return new Scenario(setting.forMixedEnsemble(), 1);
-    }
-
-    /// A reconfigurable mixed ensemble without checkers. Only the models check their own limits.
-    ///
-    /// @param spares the number of spare machines; their ids follow those of the servers
-    static Scenario reconfigurableMixed(int servers, int spares, long others) {
-        return new Scenario(ScenarioSettings.reconfigurable(servers, spares)
-                .with(new ZooKeeperPeers(others, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT)));
-    }
-
-    /// An ensemble with a low limit on the txns per epoch.
-    static Scenario of(int servers, EpochLimits epoch) {
-        return new Scenario(ScenarioSettings.of(servers, 1000, 500).with(0, epoch), 1);
-    }
-
     /// All servers are stopped at first.
     static Scenario of(int servers) {
         return of(servers, 1);
@@ -123,47 +98,56 @@ final class Scenario {
         return of(servers, 1000, 500, seed);
     }
 
-    /// Every read is confirmed by a quorum.
-    static Scenario linearizable(int servers) {
-        return new Scenario(ScenarioSettings.linearizable(servers), 1);
-    }
-
-    /// An ensemble with read-only mode enabled.
-    static Scenario withReadOnlyMode(int servers) {
-        return new Scenario(ScenarioSettings.withReadOnlyMode(servers), 1);
-    }
-
-    /// A reconfigurable ensemble.
-    ///
-    /// @param spares the number of spare machines; their ids follow those of the servers
-    static Scenario reconfigurable(int servers, int spares) {
-        return new Scenario(ScenarioSettings.reconfigurable(servers, spares), 1);
-    }
-
-    static Scenario reconfigurableWithObserverMasters(int voters, int observers) {
-        return new Scenario(ScenarioSettings.reconfigurableWithObserverMasters(voters, observers), 1);
-    }
-
-    /// An ensemble with limited bandwidth between its servers.
-    static Scenario lowBandwidth(int servers, long bytesPerSecond) {
-        return new Scenario(ScenarioSettings.lowBandwidth(servers, bytesPerSecond), 1);
-    }
-
-    static Scenario reconfigurableWithSmallCache(int servers) {
-        return new Scenario(ScenarioSettings.reconfigurableWithSmallCache(servers), 1);
-    }
-
-    static Scenario reconfigurableWithLocalSessions(int servers) {
-        return new Scenario(ScenarioSettings.reconfigurableWithLocalSessions(servers), 1);
-    }
-
     /// Servers take a snapshot every `snapCount` txns, and cache at most `recentTxns` txns after a restart.
     static Scenario of(int servers, int snapCount, int recentTxns) {
         return of(servers, snapCount, recentTxns, 1);
     }
 
     static Scenario of(int servers, int snapCount, int recentTxns, long seed) {
-        return new Scenario(ScenarioSettings.of(servers, snapCount, recentTxns), seed);
+        EnsembleSettings.Builder settings = settings(servers);
+        settings.snapCount = snapCount;
+        settings.recentTxns = recentTxns;
+        return new Scenario(settings.build(), seed);
+    }
+
+    /// An ensemble whose settings differ from the defaults.
+    static Scenario of(int servers, Consumer<EnsembleSettings.Builder> changes) {
+        EnsembleSettings.Builder settings = settings(servers);
+        changes.accept(settings);
+        return new Scenario(settings.build(), 1);
+    }
+
+    /// An ensemble without checkers, for servers that start with existing data or receive illegal messages.
+    static Scenario unchecked(int servers) {
+        return new Scenario(settings(servers).build());
+    }
+
+    /// A mixed ensemble whose ZooKeeper models have the given bugs.
+    ///
+    /// @param others a bit mask of the models; bit 0 is server 1
+    static Scenario mixed(int servers, long others, ZooKeeperBug... bugs) {
+        return of(servers, settings -> {
+            settings.others = new ZooKeeperPeers(others, Set.of(bugs), ZooKeeperPeers.MIN_DEPTH_LIMIT);
+            settings.extensions = false;
+        });
+    }
+
+    /// A reconfigurable mixed ensemble without checkers. Only the models check their own limits.
+    ///
+    /// @param spares the number of spare machines; their ids follow those of the servers
+    static Scenario reconfigurableMixed(int servers, int spares, long others) {
+        EnsembleSettings.Builder settings = settings(servers);
+        settings.membership = new Membership(true, 0, spares, false, 0);
+        settings.others = new ZooKeeperPeers(others, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
+        return new Scenario(settings.build());
+    }
+
+    private static EnsembleSettings.Builder settings(int servers) {
+        EnsembleSettings.Builder settings = new EnsembleSettings.Builder();
+        settings.servers = servers;
+        settings.extensions = true;
+        settings.maxRecordBytes = LARGEST_TXN_BYTES;
+        return settings;
     }
 
     World world() {
@@ -217,6 +201,12 @@ final class Scenario {
         launch(servers);
         awaitServing(servers);
         return this;
+    }
+
+    /// Cuts the power of these servers, starts them again, and waits until they serve.
+    void restart(int... servers) {
+        crash(servers);
+        start(servers);
     }
 
     /// Starts servers without waiting.
@@ -385,6 +375,23 @@ final class Scenario {
         rules.addOnce(server, moment, Interceptor.Decision.KILL_AFTER);
     }
 
+    /// Drops only the first matching effect or event.
+    void dropFirst(int server, Predicate<Object> moment) {
+        rules.addOnce(server, moment, Interceptor.Decision.DROP);
+    }
+
+    /// The result tells whether the server has reached a matching effect or event.
+    Match.Latch watch(int server, Predicate<Object> moment) {
+        return onFirst(server, moment, () -> {});
+    }
+
+    /// Like {@link #watch}, and runs `action` right before the first match.
+    Match.Latch onFirst(int server, Predicate<Object> moment, Runnable action) {
+        Match.Latch latch = new Match.Latch(moment, action);
+        rules.add(server, latch, Interceptor.Decision.PASS);
+        return latch;
+    }
+
     /// Tests every effect and event of a server against `moment`, and applies `verdict` to those that match.
     void rule(int server, Predicate<Object> moment, Interceptor.Decision verdict) {
         rules.add(server, moment, verdict);
@@ -428,6 +435,16 @@ final class Scenario {
         assertThat(diskHas(leader, path)).as("the orphan is on disk").isTrue();
     }
 
+    /// The leader commits `/common`, logs `/orphan` alone, and is killed.
+    ///
+    /// @return the client that sent both
+    ScriptedClient crashWithOrphan(int leader) {
+        ScriptedClient client = client(leader);
+        client.create("/common");
+        logsAloneAndCrashes(leader, client, "/orphan");
+        return client;
+    }
+
     /// Stops a server, creates `/missed1` to `/missed9`, and restarts the others, which clears their cached
     /// txns.
     ///
@@ -438,8 +455,7 @@ final class Scenario {
         for (int i = 1; i <= 9; i++) {
             client.create("/missed" + i);
         }
-        crash(others(server));
-        start(others(server));
+        restart(others(server));
         return awaitLeader(others(server));
     }
 
@@ -468,6 +484,11 @@ final class Scenario {
             assertThat(tree(server).digest()).isEqualTo(first.digest());
             assertThat(disk(server).tree().zxid()).isEqualTo(first.zxid());
         }
+    }
+
+    void assertConvergesWith(String... paths) {
+        assertConverges();
+        assertAllHave(paths);
     }
 
     /// Asserts that every member has these znodes.

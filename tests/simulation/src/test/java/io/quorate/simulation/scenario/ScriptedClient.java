@@ -66,7 +66,6 @@ final class ScriptedClient implements RecordedConnection.Listener {
     private final int number;
     private final int timeoutMillis;
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
-    private final List<ServerMessage.Notification> notifications = new ArrayList<>();
     private SessionId session = SessionId.NONE;
     private byte[] password = new byte[16];
     private Zxid seen = Zxid.ZERO;
@@ -252,11 +251,6 @@ final class ScriptedClient implements RecordedConnection.Listener {
         syncAsync().await();
     }
 
-    /// The watch events received so far.
-    List<ServerMessage.Notification> notifications() {
-        return notifications;
-    }
-
     static Acl digestAcl(String user) {
         return new Acl(Acl.ALL, new Identity("digest", user));
     }
@@ -290,11 +284,6 @@ final class ScriptedClient implements RecordedConnection.Listener {
                 answered.reply = reply;
             }
         }
-    }
-
-    @Override
-    public void onEvent(RecordedConnection line, ServerMessage.Notification notification) {
-        notifications.add(notification);
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.simulation.world.Interceptor;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -112,8 +111,7 @@ final class SessionScenarioTest {
         scenario.client(leader).create("/w");
 
         assertThat(scenario.isLeading(old)).as("the old leader has not noticed").isTrue();
-        Match.Latch late = new Match.Latch(Match.receives(PeerMessage.LearnerPing.class));
-        scenario.rule(old, late, Interceptor.Decision.PASS);
+        Match.Latch late = scenario.watch(old, Match.receives(PeerMessage.LearnerPing.class));
         ScriptedClient.Pending sync = reader.syncAsync();
         scenario.until("an old ping reply arrives", late::hasMatched);
         scenario.pass(STEP_DOWN_SECONDS);
@@ -125,7 +123,8 @@ final class SessionScenarioTest {
     /// latest state or nothing.
     @Test
     void anIsolatedLeaderDoesNotAnswerALinearizableRead() {
-        Scenario scenario = Scenario.linearizable(3).startAll();
+        Scenario scenario =
+                Scenario.of(3, settings -> settings.linearizableReads = true).startAll();
         int old = scenario.leader();
         ScriptedClient reader = scenario.client(old);
         reader.create("/before");
@@ -167,8 +166,7 @@ final class SessionScenarioTest {
         ScriptedClient client = scenario.client(scenario.followers()[0]);
         client.create("/after");
         scenario.crashAll();
-        scenario.assertConverges();
-        scenario.assertAllHave("/after");
+        scenario.assertConvergesWith("/after");
         for (int server : scenario.allServers()) {
             assertThat(scenario.tree(server).ephemeralCount()).isZero();
         }
@@ -190,8 +188,7 @@ final class SessionScenarioTest {
         client.connectTo(scenario.awaitLeader(leader, others[1]));
         assertThat(client.isExpired()).isFalse();
         assertThat(client.exists("/mine")).isTrue();
-        scenario.assertConverges();
-        scenario.assertAllHave("/mine");
+        scenario.assertConvergesWith("/mine");
     }
 
     /// A client that is silent for too long learns on reconnect that its session has expired. Its ephemerals
@@ -228,8 +225,7 @@ final class SessionScenarioTest {
 
         ScriptedClient first = scenario.client(leader);
         scenario.faults().jumpClock(follower, -millis);
-        scenario.crash(follower);
-        scenario.start(follower);
+        scenario.restart(follower);
         ScriptedClient second = scenario.client(follower);
         assertThat(List.of(client.session(), first.session())).doesNotContain(second.session());
         scenario.assertConverges();
@@ -275,8 +271,7 @@ final class SessionScenarioTest {
         client.connectTo(scenario.followers()[1]);
         client.create("/b");
         scenario.pass(3);
-        scenario.assertConverges();
-        scenario.assertAllHave("/b");
+        scenario.assertConvergesWith("/b");
         scenario.assertNoneHas("/left-behind");
     }
 
@@ -313,7 +308,6 @@ final class SessionScenarioTest {
         scenario.crash(server);
         scenario.faults().jumpClock(server, -3_600_000);
         scenario.start(server);
-        scenario.awaitServing(server);
         stays.connectTo(server);
         assertThat(scenario.client(server).session().value()).isGreaterThan(gone.value());
         scenario.assertConverges();
@@ -334,7 +328,6 @@ final class SessionScenarioTest {
             scenario.crash(server);
             scenario.faults().wipe(server);
             scenario.start(server);
-            scenario.awaitServing(server);
             ScriptedClient leaves = scenario.client(server);
             given.add(leaves.session());
             leaves.closeSession();

@@ -38,7 +38,6 @@ final class StalledDiskScenarioTest {
 
         scenario.faults().repairDisk(former);
         scenario.awaitServing(former);
-        scenario.assertConverges();
-        scenario.assertAllHave("/committed", "/later");
+        scenario.assertConvergesWith("/committed", "/later");
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.world.Interceptor;
 import io.quorate.storage.memory.DiskOperation;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +33,7 @@ final class StorageScenarioTest {
         owner.closeSession();
         for (int restart = 0; restart < 2; restart++) {
             int follower = scenario.followers()[0];
-            scenario.crash(follower);
-            scenario.start(follower);
+            scenario.restart(follower);
             client.create("/r" + restart);
         }
         int follower = scenario.followers()[0];
@@ -55,8 +53,7 @@ final class StorageScenarioTest {
             scenario.passMillis(1100);
             client.create("/first");
             scenario.crashAll();
-            scenario.assertConverges();
-            scenario.assertAllHave("/a", "/b", "/first");
+            scenario.assertConvergesWith("/a", "/b", "/first");
         }
     }
 
@@ -181,8 +178,7 @@ final class StorageScenarioTest {
         client.set("/a", "y".repeat(4096));
         client.create("/b");
         scenario.crashAll();
-        scenario.assertConverges();
-        scenario.assertAllHave("/b");
+        scenario.assertConvergesWith("/b");
         assertThat(Objects.requireNonNull(scenario.tree(1).find("/a")).data()).hasSize(4096);
     }
 
@@ -193,23 +189,14 @@ final class StorageScenarioTest {
     void aFailedTruncationStopsTheServer(int operation) {
         Scenario scenario = Scenario.of(3).startAll();
         int cut = scenario.leader();
-        ScriptedClient client = scenario.client(cut);
-        client.create("/common");
-        scenario.logsAloneAndCrashes(cut, client, "/orphan");
-        Match.Latch trunc = new Match.Latch(Match.receives(PeerMessage.Trunc.class));
-        scenario.rule(
-                cut,
-                what -> {
-                    if (Match.receives(PeerMessage.Trunc.class).test(what) && !trunc.hasMatched()) {
-                        if (operation == 0) {
-                            scenario.faults().fillDisk(cut, 0);
-                        } else {
-                            scenario.faults().failDisk(cut, operation);
-                        }
-                    }
-                    return trunc.test(what);
-                },
-                Interceptor.Decision.PASS);
+        scenario.crashWithOrphan(cut);
+        Match.Latch trunc = scenario.onFirst(cut, Match.receives(PeerMessage.Trunc.class), () -> {
+            if (operation == 0) {
+                scenario.faults().fillDisk(cut, 0);
+            } else {
+                scenario.faults().failDisk(cut, operation);
+            }
+        });
         scenario.launch(cut);
         scenario.until("server " + cut + " receives TRUNC", trunc::hasMatched);
         scenario.pass(5);
@@ -228,18 +215,9 @@ final class StorageScenarioTest {
     void aServerDoesNotContinueWithAnUntruncatedLog() {
         Scenario scenario = Scenario.of(3).startAll();
         int cut = scenario.leader();
-        ScriptedClient client = scenario.client(cut);
-        client.create("/common");
-        scenario.logsAloneAndCrashes(cut, client, "/orphan");
-        scenario.rule(
-                cut,
-                what -> {
-                    if (Match.receives(PeerMessage.Trunc.class).test(what)) {
-                        scenario.failDisk(cut, DiskOperation.RESIZE);
-                    }
-                    return false;
-                },
-                Interceptor.Decision.PASS);
+        scenario.crashWithOrphan(cut);
+        scenario.onFirst(
+                cut, Match.receives(PeerMessage.Trunc.class), () -> scenario.failDisk(cut, DiskOperation.RESIZE));
         scenario.launch(cut);
         scenario.until(
                 "the server receives TRUNC", () -> scenario.syncModeOf(cut).equals("trunc"));
@@ -268,8 +246,7 @@ final class StorageScenarioTest {
             scenario.launch(victim);
             scenario.pass(10);
             scenario.faults().repairDisk(victim);
-            scenario.assertConverges();
-            scenario.assertAllHave("/before", "/meanwhile");
+            scenario.assertConvergesWith("/before", "/meanwhile");
         }
     }
 
@@ -289,8 +266,7 @@ final class StorageScenarioTest {
             scenario.crash(scenario.leader());
             scenario.pass(5);
             scenario.faults().repairDisk(victim);
-            scenario.assertConverges();
-            scenario.assertAllHave("/n0", "/n1", "/n2", "/n3");
+            scenario.assertConvergesWith("/n0", "/n1", "/n2", "/n3");
         }
     }
 
@@ -355,10 +331,8 @@ final class StorageScenarioTest {
         scenario.heal();
         scenario.faults().repairDisk(old);
         scenario.awaitServing(old);
-        scenario.crash(old);
-        scenario.start(old);
-        scenario.assertConverges();
-        scenario.assertAllHave("/slow1", "/slow2");
+        scenario.restart(old);
+        scenario.assertConvergesWith("/slow1", "/slow2");
         scenario.assertNoneHas("/ephemeral");
     }
 
@@ -381,8 +355,7 @@ final class StorageScenarioTest {
         assertThat(scenario.syncModeOf(stale[1])).isEqualTo("diff");
         client.create("/later");
         if (restarted) {
-            scenario.crash(stale[1]);
-            scenario.start(stale[1]);
+            scenario.restart(stale[1]);
         }
         // Of the up-to-date servers, only this one and one other restart.
         int[] full = scenario.others(stale[0], stale[1]);
@@ -391,7 +364,6 @@ final class StorageScenarioTest {
         scenario.launch(stale[0]);
         assertThat(scenario.awaitLeader(stale[1], full[0])).isEqualTo(stale[1]);
         scenario.awaitServing(stale);
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/n0", "/n4", "/later");
+        scenario.assertConvergesWith("/before", "/n0", "/n4", "/later");
     }
 }

@@ -28,10 +28,8 @@ final class SynchronizationScenarioTest {
         scenario.start(victim);
         client.create("/z3");
 
-        scenario.crash(victim);
-        scenario.start(victim);
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/z1", "/z2", "/z3");
+        scenario.restart(victim);
+        scenario.assertConvergesWith("/before", "/z1", "/z2", "/z3");
     }
 
     /// I-NO-APPLY-AHEAD: with a slow disk, the commit arrives long before the flush ends.
@@ -46,10 +44,8 @@ final class SynchronizationScenarioTest {
         scenario.passMillis(100);
         assertThat(scenario.tree(victim).find("/committed")).isNull();
 
-        scenario.crash(victim);
-        scenario.start(victim);
-        scenario.assertConverges();
-        scenario.assertAllHave("/committed");
+        scenario.restart(victim);
+        scenario.assertConvergesWith("/committed");
     }
 
     /// I-LOG-CONTIGUOUS: proposals follow a TRUNC, and the learner is killed right before or after NEWLEADER.
@@ -59,9 +55,7 @@ final class SynchronizationScenarioTest {
     void aLearnerLogsTheProposalsAfterATrunc(boolean newLeaderIsHeard) {
         Scenario scenario = Scenario.of(3).startAll();
         int cut = scenario.leader();
-        ScriptedClient client = scenario.client(cut);
-        client.create("/common");
-        scenario.logsAloneAndCrashes(cut, client, "/orphan");
+        ScriptedClient client = scenario.crashWithOrphan(cut);
         int[] others = scenario.others(cut);
         int leader = scenario.awaitLeader(others);
         int witness = scenario.others(cut, leader)[0];
@@ -85,8 +79,7 @@ final class SynchronizationScenarioTest {
         scenario.crash(leader);
         scenario.start(cut, witness);
         scenario.crash(cut);
-        scenario.assertConverges();
-        scenario.assertAllHave("/common");
+        scenario.assertConvergesWith("/common");
         scenario.assertNoneHas("/orphan");
     }
 
@@ -96,9 +89,7 @@ final class SynchronizationScenarioTest {
     void txnsAfterATruncAreLoggedBeforeTheyAreReported() {
         Scenario scenario = Scenario.of(5).startAll();
         int cut = scenario.leader();
-        ScriptedClient client = scenario.client(cut);
-        client.create("/common");
-        scenario.logsAloneAndCrashes(cut, client, "/orphan");
+        ScriptedClient client = scenario.crashWithOrphan(cut);
         int leader = scenario.awaitLeader(scenario.others(cut));
         client.connectTo(leader);
 
@@ -126,10 +117,8 @@ final class SynchronizationScenarioTest {
 
         scenario.awaitServing(scenario.others(leader));
         scenario.client(scenario.awaitLeader(scenario.others(leader))).create("/z");
-        scenario.crash(cut);
-        scenario.start(cut);
-        scenario.assertConverges();
-        scenario.assertAllHave("/common", "/y1", "/y2", "/z");
+        scenario.restart(cut);
+        scenario.assertConvergesWith("/common", "/y1", "/y2", "/z");
         scenario.assertNoneHas("/orphan");
     }
 
@@ -180,8 +169,7 @@ final class SynchronizationScenarioTest {
         assertThat(scenario.leader()).isEqualTo(orphaned);
         scenario.start(away);
 
-        scenario.assertConverges();
-        scenario.assertAllHave("/x", "/y1", "/y2", "/y3");
+        scenario.assertConvergesWith("/x", "/y1", "/y2", "/y3");
         scenario.assertNoneHas("/orphan");
     }
 
@@ -203,10 +191,8 @@ final class SynchronizationScenarioTest {
         scenario.awaitServing(old);
         assertThat(scenario.diskHas(old, "/orphan")).isFalse();
 
-        scenario.crash(old);
-        scenario.start(old);
-        scenario.assertConverges();
-        scenario.assertAllHave("/common");
+        scenario.restart(old);
+        scenario.assertConvergesWith("/common");
         scenario.assertNoneHas("/orphan");
     }
 
@@ -221,9 +207,9 @@ final class SynchronizationScenarioTest {
         int other = scenario.others(behind, leader)[0];
 
         scenario.drop(behind, Match.receives(PeerMessage.NewLeader.class));
-        Match.Latch arrival = new Match.Latch(
+        Match.Latch arrival = scenario.watch(
+                behind,
                 installed ? Match.handles(Event.SnapshotInstalled.class) : Match.handles(Event.SnapshotReceived.class));
-        scenario.rule(behind, arrival, Interceptor.Decision.PASS);
         scenario.launch(behind);
         scenario.until("the snapshot has arrived", arrival::hasMatched);
         assertThat(scenario.syncModeOf(behind)).isEqualTo("snap");
@@ -233,10 +219,8 @@ final class SynchronizationScenarioTest {
         scenario.crash(leader);
         scenario.awaitServing(behind, other);
         scenario.client(other).create("/c");
-        scenario.crash(behind);
-        scenario.start(behind);
-        scenario.assertConverges();
-        scenario.assertAllHave("/missed1", "/missed9", "/c");
+        scenario.restart(behind);
+        scenario.assertConvergesWith("/missed1", "/missed9", "/c");
     }
 
     /// ZOOKEEPER-4925 and 2418, I-LOG-CONTIGUOUS: a stale server receives a snapshot and becomes leader. There
@@ -254,8 +238,7 @@ final class SynchronizationScenarioTest {
         for (int i = 1; i <= 9; i++) {
             client.create("/missed" + i);
         }
-        scenario.crash(full);
-        scenario.start(full);
+        scenario.restart(full);
         scenario.start(caughtUp);
         assertThat(scenario.syncModeOf(caughtUp)).isEqualTo("snap");
         scenario.client(scenario.awaitLeader(full)).create("/later");
@@ -267,8 +250,7 @@ final class SynchronizationScenarioTest {
         assertThat(scenario.awaitLeader(caughtUp, full[0])).isEqualTo(caughtUp);
         scenario.awaitServing(stale);
         assertThat(scenario.syncModeOf(stale)).isEqualTo("snap");
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/missed1", "/missed9", "/later");
+        scenario.assertConvergesWith("/before", "/missed1", "/missed9", "/later");
     }
 
     /// An old bug has left a server with a different tree at the same zxid. The server detects that from the
@@ -285,8 +267,7 @@ final class SynchronizationScenarioTest {
         scenario.client(scenario.leader()).create("/a");
         scenario.until(
                 "the server requests a snapshot", () -> scenario.syncModeOf(1).equals("snap"));
-        scenario.assertConverges();
-        scenario.assertAllHave("/same", "/a");
+        scenario.assertConvergesWith("/same", "/a");
         scenario.assertNoneHas("/different");
         assertThat(DiskCopy.copyOf(scenario, 1).containsText("/different")).isFalse();
     }
@@ -340,8 +321,7 @@ final class SynchronizationScenarioTest {
             scenario.awaitLeader(full);
             scenario.crashAll();
             scenario.start(stale, old);
-            scenario.assertConverges();
-            scenario.assertAllHave("/a", "/b");
+            scenario.assertConvergesWith("/a", "/b");
         }
     }
 
@@ -364,7 +344,6 @@ final class SynchronizationScenarioTest {
         }
         scenario.crash(leader);
         scenario.awaitServing(scenario.others(leader));
-        scenario.assertConverges();
-        scenario.assertAllHave("/before", "/during0");
+        scenario.assertConvergesWith("/before", "/during0");
     }
 }

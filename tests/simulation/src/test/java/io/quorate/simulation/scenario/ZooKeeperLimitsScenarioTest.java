@@ -11,8 +11,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.simulation.report.InvariantViolation;
-import io.quorate.tree.Tree;
-import io.quorate.tree.TreeBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,19 +27,14 @@ final class ZooKeeperLimitsScenarioTest {
         }
     }
 
-    private static Tree with(String... paths) {
-        TreeBuilder past = new TreeBuilder();
-        Tree.initial().znodes().forEachRemaining(past::znode);
-        for (String path : paths) {
-            past.znode(new ZnodeImage(path, new byte[0], Acl.OPEN, new StoredStat(1, 1, 0, 0, 0, 0, 0, 0, 1)));
-        }
-        return past.build(Zxid.of(1, 1));
+    private static ZnodeImage znode(String path) {
+        return new ZnodeImage(path, new byte[0], Acl.OPEN, new StoredStat(1, 1, 0, 0, 0, 0, 0, 0, 1));
     }
 
     @Test
     void existingLimitsWithoutASubtreeCannotBeDeleted() {
         Scenario scenario = Scenario.reconfigurableMixed(3, 0, THIRD);
-        scenario.beginWith(with("/zookeeper/quota/ ", LIMITS));
+        scenario.beginWith(DiskCopy.stateAt(Zxid.of(1, 1), List.of(znode("/zookeeper/quota/ "), znode(LIMITS))));
         scenario.start(1, 2);
         ScriptedClient client = scenario.client(scenario.awaitLeader(1, 2));
         scenario.start(3);

@@ -2,7 +2,7 @@
 /// Each scenario would fail on a server with the corresponding bug.
 ///
 /// A scenario lists the requests, partitions and crashes in order. The checkers of
-/// {@link io.quorate.simulation.scenario.Stage} run at every step, so a scenario asserts only what no invariant
+/// {@link io.quorate.simulation.CheckedWorld} run at every step, so a scenario asserts only what no invariant
 /// covers.
 ///
 /// Not covered here: the tickets on observers (2959) and on configurations in votes (3829, 4787, 2819, 2865),

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.simulation.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.simulation.history;
-
-import org.jspecify.annotations.NullMarked;

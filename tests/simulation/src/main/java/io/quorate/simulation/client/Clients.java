@@ -19,6 +19,10 @@ public final class Clients {
         clients.forEach(SimulatedClient::start);
     }
 
+    public int size() {
+        return clients.size();
+    }
+
     /// Whether every client is connected with a session and has no outstanding requests.
     public boolean areIdle() {
         return clients.stream().allMatch(SimulatedClient::isIdle);

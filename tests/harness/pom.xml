@@ -13,5 +13,5 @@
 
   <artifactId>quorate-harness</artifactId>
   <name>Quorate :: harness</name>
-  <description>Processes, ports and proxies for the acceptance tests and the benchmark.</description>
+  <description>Processes, ports and proxies for tests and the benchmark.</description>
 </project>

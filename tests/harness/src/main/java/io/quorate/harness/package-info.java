@@ -1,4 +1,4 @@
-/// Processes, ports and proxies for real ensembles, shared by the acceptance tests and the benchmark.
+/// Processes, ports and proxies for real ensembles, shared by tests and the benchmark.
 @NullMarked
 package io.quorate.harness;
 

@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -38,11 +36,7 @@ final class AddressesTest {
         }
         ensemble.start();
         write(ensemble, "[::1]", "/six");
-        Member leader = ensemble.leader();
-        leader.stop();
-        ensemble.awaitServing();
-        leader.start();
-        ensemble.awaitServing();
+        replaceLeader(ensemble);
         write(ensemble, "[::1]", "/seven");
     }
 
@@ -62,11 +56,7 @@ final class AddressesTest {
         ensemble.start();
         for (int i = 0; i < 2; i++) {
             write(ensemble, USUAL, "/with-leader-" + i);
-            Member leader = ensemble.leader();
-            leader.stop();
-            ensemble.awaitServing();
-            leader.start();
-            ensemble.awaitServing();
+            replaceLeader(ensemble);
         }
     }
 
@@ -90,7 +80,7 @@ final class AddressesTest {
         // At first, server 1 cannot resolve its own name.
         start(ensemble.member(1), names);
         Eventually.holds(
-                "server 1 misses its name",
+                "server 1 logs that its name does not resolve",
                 () -> ensemble.member(1).logLines().stream().anyMatch(line -> line.contains("the name is not known")));
         name(names, Map.of("h1", USUAL, "h2", USUAL, "h3", USUAL));
         ensemble.awaitServing();
@@ -123,12 +113,20 @@ final class AddressesTest {
         Path _ = Files.write(reader.config(), lines);
     }
 
+    private static void replaceLeader(Ensemble ensemble) {
+        Member leader = ensemble.leader();
+        leader.stop();
+        ensemble.awaitServing();
+        leader.start();
+        ensemble.awaitServing();
+    }
+
     private static void name(Path file, Map<String, String> places) throws IOException {
         Path written = file.resolveSibling("hosts.new");
         Path _ = Files.writeString(
                 written,
                 places.entrySet().stream()
-                        .map(setAddresses -> setAddresses.getValue() + " " + setAddresses.getKey() + "\n")
+                        .map(place -> place.getValue() + " " + place.getKey() + "\n")
                         .collect(Collectors.joining("", USUAL + " localhost\n", "")));
         Path _ = Files.move(written, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     }
@@ -140,9 +138,7 @@ final class AddressesTest {
     private static void write(Ensemble ensemble, String host, String path) throws Exception {
         for (Member member : ensemble.running()) {
             try (StockClient client = StockClient.connect(host + ":" + member.clientPort(), 30_000)) {
-                client.awaitConnected();
-                String _ = client.zk()
-                        .create(path + "-" + member.id(), new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.create(path + "-" + member.id());
             }
         }
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.ApacheReader.Restored;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.util.List;
 
 /// Asserts that all servers of an ensemble have the same data.
@@ -23,12 +25,36 @@ public final class Agreement {
         return first;
     }
 
-    /// Loads each server's files with ZooKeeper's classes and compares the result with `image`. The servers must be
-    /// stopped.
-    public static void assertFilesMatch(Ensemble ensemble, TreeImage image) throws Exception {
+    /// Compares the trees, stops the servers, and compares their files with that tree.
+    public static TreeImage stopAndAssertSameData(Ensemble ensemble) throws Exception {
+        TreeImage image = assertSameTrees(ensemble);
+        ensemble.stop();
         assertFilesMatch(ensemble.members(), image);
+        return image;
     }
 
+    /// Blocks until every running server has the znode.
+    public static void awaitOnAllServers(Ensemble ensemble, String path) {
+        for (Member member : ensemble.running()) {
+            Eventually.holds(member + " has " + path, () -> {
+                try (StockClient client = StockClient.connect(member)) {
+                    return client.zk().exists(path, false) != null;
+                }
+            });
+        }
+    }
+
+    /// Writes through each server, and waits for each write on all servers.
+    public static void assertWritesReachAll(Ensemble ensemble) throws Exception {
+        for (Member writer : ensemble.members()) {
+            String path = "/from-" + writer.id();
+            StockClient.createThrough(writer, path);
+            awaitOnAllServers(ensemble, path);
+        }
+    }
+
+    /// Loads each server's files with ZooKeeper's classes and compares the result with `image`. The servers must be
+    /// stopped.
     public static void assertFilesMatch(List<Member> members, TreeImage image) throws Exception {
         for (Member member : members) {
             assertThat(ApacheReader.zxidsInLogs(member))

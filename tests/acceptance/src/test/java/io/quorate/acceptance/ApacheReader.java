@@ -2,20 +2,15 @@ package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.CheckedInputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -28,8 +23,6 @@ import org.apache.zookeeper.server.persistence.TxnLog.TxnIterator;
 
 /// Reads the files of a stopped server with ZooKeeper's classes.
 public final class ApacheReader {
-    private static final String SNAPSHOT = "snapshot.";
-
     private ApacheReader() {}
 
     /// The state that a restart recovers.
@@ -78,7 +71,8 @@ public final class ApacheReader {
                 zxids.add(txns.getHeader().getZxid());
             } while (txns.next());
         }
-        Set<Long> snapshots = snapshots(member).keySet();
+        List<Long> snapshots =
+                member.data().snapshots().stream().map(DataFiles::zxid).toList();
         for (int i = 1; i < zxids.size(); i++) {
             long before = zxids.get(i - 1);
             long zxid = zxids.get(i);
@@ -104,25 +98,15 @@ public final class ApacheReader {
     /// leaves when it is stopped, is not counted.
     static int readSnapshots(Member member) throws Exception {
         int whole = 0;
-        for (Map.Entry<Long, Path> snapshot : snapshots(member).entrySet()) {
-            if (SnapStream.isValidSnapshot(snapshot.getValue().toFile())) {
-                readSnapshot(snapshot.getValue(), snapshot.getKey(), consistent(member));
+        for (Path snapshot : member.data().snapshots()) {
+            if (SnapStream.isValidSnapshot(snapshot.toFile())) {
+                readSnapshot(snapshot, DataFiles.zxid(snapshot), consistent(member));
                 whole++;
             } else {
-                assertThat(consistent(member)).as("%s is not whole", snapshot).isFalse();
+                assertThat(consistent(member)).as("%s is incomplete", snapshot).isFalse();
             }
         }
         return whole;
-    }
-
-    private static SortedMap<Long, Path> snapshots(Member member) throws IOException {
-        try (Stream<Path> files = Files.list(member.versionTwo())) {
-            var snapshots = new TreeMap<Long, Path>();
-            files.filter(file -> file.getFileName().toString().startsWith(SNAPSHOT))
-                    .forEach(file -> snapshots.put(
-                            Long.parseLong(file.getFileName().toString().split("\\.", -1)[1], 16), file));
-            return snapshots;
-        }
     }
 
     /// @param consistent false for a fuzzy snapshot

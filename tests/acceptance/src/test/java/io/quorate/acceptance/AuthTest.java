@@ -1,9 +1,10 @@
 package io.quorate.acceptance;
 
+import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -20,11 +21,9 @@ import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -40,25 +39,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class AuthTest {
     private static final String ENSEMBLE_PROVIDER = "org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider";
 
-    private static final String OWN_CLASSES = Path.of(
-                    System.getProperty("acceptance.directory", "target"), "test-classes")
-            .toAbsolutePath()
-            .toString();
+    private static final String OWN_CLASSES =
+            Archive.TARGET.resolve("test-classes").toAbsolutePath().toString();
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
     private Member alone(Map<String, String> settings) {
-        Ensemble ensemble =
-                testbed.ensemble(List.of(Flavor.underTest()), settings).start();
-        return ensemble.member(1);
+        return testbed.standalone(Flavor.underTest(), settings);
     }
 
-    private static void assertFails(Code code, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
-        assertThatThrownBy(call)
-                .isInstanceOfSatisfying(
-                        KeeperException.class,
-                        failure -> assertThat(failure.code()).isEqualTo(code));
+    private static List<ACL> onlyFor(String scheme, String id) {
+        return Collections.singletonList(new ACL(Perms.ALL, new Id(scheme, id)));
     }
 
     private static void create(ZooKeeper zk, String path, List<ACL> acl) throws Exception {
@@ -82,10 +74,10 @@ final class AuthTest {
     void theDigestSchemeCanBeSwitchedOff() throws Exception {
         Member server = alone(Map.of("DigestAuthenticationProvider.enabled", "false"));
         try (StockClient client = StockClient.connect(server)) {
-            List<ACL> digest = Collections.singletonList(new ACL(Perms.ALL, new Id("digest", "alice:hash")));
+            List<ACL> digest = onlyFor("digest", "alice:hash");
             assertFails(Code.INVALIDACL, () -> create(client.zk(), "/a", digest));
             client.zk().addAuthInfo("digest", "alice:pw".getBytes(UTF_8));
-            Eventually.holds("refused", () -> client.events().states().contains(KeeperState.AuthFailed));
+            client.awaitEvent(KeeperState.AuthFailed);
         }
     }
 
@@ -128,14 +120,11 @@ final class AuthTest {
         Member server = alone(Map.of());
         try (StockClient client = StockClient.connect(server)) {
             ZooKeeper zk = client.zk();
-            create(zk, "/net", Collections.singletonList(new ACL(Perms.ALL, new Id("ip", "127.0.0.0/8"))));
-            create(zk, "/other", Collections.singletonList(new ACL(Perms.ALL, new Id("ip", "2001:db8::/32"))));
+            create(zk, "/net", onlyFor("ip", "127.0.0.0/8"));
+            create(zk, "/other", onlyFor("ip", "2001:db8::/32"));
             assertThat(zk.setData("/net", new byte[0], 0).getVersion()).isEqualTo(1);
             assertFails(Code.NOAUTH, () -> zk.setData("/other", new byte[0], 0));
-            assertFails(
-                    Code.INVALIDACL,
-                    () -> create(
-                            zk, "/bad", Collections.singletonList(new ACL(Perms.ALL, new Id("ip", "127.0.0.1/33")))));
+            assertFails(Code.INVALIDACL, () -> create(zk, "/bad", onlyFor("ip", "127.0.0.1/33")));
         }
     }
 
@@ -146,19 +135,14 @@ final class AuthTest {
         try (StockClient client = StockClient.connect(blue)) {
             client.zk().addAuthInfo("ensemble", "azure".getBytes(UTF_8));
             assertThat(client.zk().exists("/", false)).isNotNull();
-            assertFails(
-                    Code.INVALIDACL,
-                    () -> create(
-                            client.zk(),
-                            "/a",
-                            Collections.singletonList(new ACL(Perms.ALL, new Id("ensemble", "azure")))));
+            assertFails(Code.INVALIDACL, () -> create(client.zk(), "/a", onlyFor("ensemble", "azure")));
         }
         try (StockClient client = StockClient.connect(Ensemble.connectString(List.of(blue, red)), 10_000)) {
             client.zk().addAuthInfo("ensemble", "red".getBytes(UTF_8));
             // A session of one server is unknown to the other, so an expiry shows that the client has tried the
             // other server.
             Eventually.holds(
-                    "it has looked further or is where it wants to be",
+                    "the client has tried the other server, or is at the right one",
                     () -> client.events().states().contains(KeeperState.Expired)
                             || client.zk().whoAmI() != null);
             assertThat(client.events().states()).doesNotContain(KeeperState.AuthFailed);
@@ -167,9 +151,8 @@ final class AuthTest {
 
     @Test
     void followersCheckAclsEagerly() throws Exception {
-        Ensemble ensemble = testbed.ensemble(
-                        Collections.nCopies(3, Flavor.underTest()), Map.of("enableEagerACLCheck", "true"))
-                .start();
+        Ensemble ensemble =
+                testbed.ensemble(3, Map.of("enableEagerACLCheck", "true")).start();
         try (StockClient owner = StockClient.connect(ensemble.leader());
                 StockClient stranger = StockClient.connect(ensemble.followers().getFirst())) {
             owner.zk().addAuthInfo("digest", "alice:pw".getBytes(UTF_8));
@@ -201,13 +184,12 @@ final class AuthTest {
                     .containsExactly(new ACL(Perms.ALL, new Id("watchword", "alice")));
             assertFails(Code.NOAUTH, () -> stranger.zk().getData("/mine", false, null));
             stranger.zk().addAuthInfo("watchword", "eve says please".getBytes(UTF_8));
-            Eventually.holds("refused", () -> stranger.events().states().contains(KeeperState.AuthFailed));
+            stranger.awaitEvent(KeeperState.AuthFailed);
         }
     }
 
     private Member configured(Map<String, String> settings) {
-        return testbed.ensemble(List.of(Flavor.QUORATE), new HashMap<>(settings))
-                .member(1);
+        return testbed.ensemble(List.of(Flavor.QUORATE), settings).member(1);
     }
 
     /// With and without ZooKeeper's jar, which may be left on the class path after a migration.

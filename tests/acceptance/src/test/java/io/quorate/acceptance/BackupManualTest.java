@@ -1,7 +1,5 @@
 package io.quorate.acceptance;
 
-import static org.apache.zookeeper.CreateMode.PERSISTENT;
-import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
@@ -110,7 +108,7 @@ final class BackupManualTest {
             for (int i = 0; i < 12; i++) {
                 Stat _ = client.zk().setData("/app", new byte[1_000_000], -1);
             }
-            String _ = client.zk().create("/app/important", new byte[1], OPEN_ACL_UNSAFE, PERSISTENT);
+            client.create("/app/important", new byte[1]);
             wanted = TreeImage.of(client.zk());
             ZKUtil.deleteRecursive(client.zk(), "/app", 10);
             deletedAt = client.zk().exists("/", false).getPzxid();

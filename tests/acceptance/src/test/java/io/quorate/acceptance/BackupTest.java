@@ -1,6 +1,5 @@
 package io.quorate.acceptance;
 
-import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,14 +10,10 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
-import io.quorate.harness.Command.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,31 +26,25 @@ final class BackupTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    private Outcome quorate(Object... arguments) {
-        return Archive.script("quorate", arguments).in(testbed.directory()).run();
-    }
-
     private Path archive() {
         return testbed.directory().resolve("backup");
     }
 
     /// Starts new servers on the output of `quorate restore`.
     private Ensemble restored(int servers, Flavor flavor, String moment) throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(servers, flavor), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(servers, flavor, SETTINGS);
         var arguments = new ArrayList<Object>(List.of("restore", archive(), "--at", moment));
         for (Member member : ensemble.members()) {
             arguments.addAll(List.of("--to", member.dataDirectory()));
         }
-        assertThat(quorate(arguments.toArray()).succeeded()).contains("znodes as of");
+        assertThat(testbed.quorate(arguments).succeeded()).contains("znodes as of");
         return ensemble.start();
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = Flavor.class,
-            names = {"APACHE", "QUORATE"})
+    @EnumSource(names = {"APACHE", "QUORATE"})
     void anEnsembleComesBackAsItWasAtAnyMoment(Flavor leader) throws Exception {
-        Flavor other = leader == APACHE ? QUORATE : APACHE;
+        Flavor other = leader.other();
         Ensemble ensemble =
                 testbed.ensemble(List.of(other, other, leader), SETTINGS).startLedBy(3);
         Object[] backup = {"backup", archive(), "--config", ensemble.member(1).config()};
@@ -63,19 +52,19 @@ final class BackupTest {
         String moment;
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/before", 1200);
-            assertThat(quorate(backup).succeeded()).contains("In step with the leader", "Complete up to 0x");
-            String _ = client.zk().create("/mark", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            assertThat(testbed.quorate(backup).succeeded()).contains("In step with the leader", "Complete up to 0x");
+            client.create("/mark");
             early = TreeImage.of(client.zk());
             moment = "0x" + Long.toHexString(early.at("/mark").stat().getCzxid());
             // More than a ZooKeeper leader keeps in memory or sends from its log.
             Flood.create(client.zk(), "/after", 1200);
         }
         // The second backup fetches only the new txns.
-        assertThat(quorate(backup).succeeded()).doesNotContain("Received");
+        assertThat(testbed.quorate(backup).succeeded()).doesNotContain("Received");
         TreeImage late = TreeImage.through(ensemble.member(1));
         ensemble.stop();
 
-        assertThat(quorate("backup", "verify", archive()).succeeded()).contains("chapter-1: ");
+        assertThat(testbed.quorate("backup", "verify", archive()).succeeded()).contains("chapter-1: ");
         Ensemble asItWas = restored(3, leader, "end");
         assertThat(TreeImage.through(asItWas.member(2)).differences(late)).isEmpty();
         asItWas.stop();
@@ -86,8 +75,7 @@ final class BackupTest {
     /// For pipes: `quorate backup - --config zoo.cfg | gzip > today.gz`.
     @Test
     void aSnapshotOfAnEnsembleGoesToStandardOutput() throws Exception {
-        Ensemble ensemble =
-                testbed.ensemble(Collections.nCopies(3, QUORATE), SETTINGS).start();
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", 100);
         }
@@ -99,7 +87,7 @@ final class BackupTest {
                 .in(testbed.directory())
                 .run()
                 .succeeded();
-        assertThat(quorate("snapshot", snapshot, "--below", "/flood").succeeded())
+        assertThat(testbed.quorate("snapshot", snapshot, "--below", "/flood").succeeded())
                 .contains("children: 99");
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.acceptance;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
@@ -17,14 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
-import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,7 +45,7 @@ final class BackupUnderLoadTest {
     }
 
     private Ensemble ensemble(int znodes) {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, QUORATE), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS);
         if (znodes > FITS_DEFAULT_HEAP) {
             ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", HEAP_MIB));
         }
@@ -58,9 +53,8 @@ final class BackupUnderLoadTest {
     }
 
     private String quorate(List<Object> arguments) {
-        return Archive.script("quorate", arguments.toArray())
+        return testbed.script("quorate", arguments)
                 .with("ZK_SERVER_HEAP", HEAP_MIB)
-                .in(testbed.directory())
                 .run()
                 .succeeded();
     }
@@ -74,7 +68,7 @@ final class BackupUnderLoadTest {
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", znodes);
             var stopped = new AtomicBoolean();
-            CompletableFuture<Long> writing = CompletableFuture.supplyAsync(() -> write(client.zk(), stopped));
+            CompletableFuture<Long> writing = CompletableFuture.supplyAsync(() -> write(client, stopped));
             assertThat(quorate(backup)).contains("Received", "Complete up to 0x");
             stopped.set(true);
             written = writing.get();
@@ -94,11 +88,11 @@ final class BackupUnderLoadTest {
         }
     }
 
-    private static long write(ZooKeeper zk, AtomicBoolean stopped) {
+    private static long write(StockClient client, AtomicBoolean stopped) {
         long written = 0;
         try {
             for (; !stopped.get(); written++) {
-                String _ = zk.create("/meanwhile-" + written, new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.create("/meanwhile-" + written, new byte[10]);
             }
             return written;
         } catch (Exception e) {

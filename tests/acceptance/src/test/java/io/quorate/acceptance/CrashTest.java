@@ -3,11 +3,9 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
-import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +36,7 @@ final class CrashTest {
 
     private void storm(int rounds) throws Exception {
         // A small snapCount, so that the crashes also meet snapshots and log rolls.
-        Ensemble ensemble = testbed.ensemble(
-                        Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "300", "preAllocSize", "64"))
+        Ensemble ensemble = testbed.ensemble(3, Map.of("snapCount", "300", "preAllocSize", "64"))
                 .asProcesses()
                 .start();
         var workload = testbed.closing(new Workload(ensemble, 3, Workload.UNTHROTTLED));
@@ -51,14 +48,12 @@ final class CrashTest {
         workload.pause();
         workload.verify(Agreement.assertSameTrees(ensemble));
         workload.endSessions();
-        Eventually.passes("ephemerals go with their sessions, everywhere", () -> {
+        Eventually.passes("every server deletes the ephemeral znodes", () -> {
             for (Member member : ensemble.members()) {
                 assertThat(Workload.ephemerals(TreeImage.through(member))).isEmpty();
             }
         });
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, image);
+        Agreement.stopAndAssertSameData(ensemble);
     }
 
     private static void kill(Ensemble ensemble, Victim victim, Workload workload) {

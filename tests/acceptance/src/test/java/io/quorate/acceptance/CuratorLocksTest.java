@@ -2,8 +2,6 @@ package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.barriers.DistributedBarrier;
 import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
+import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.leader.LeaderSelector;
 import org.apache.curator.framework.recipes.leader.LeaderSelectorListenerAdapter;
 import org.apache.curator.framework.recipes.locks.InterProcessMultiLock;
@@ -24,30 +23,46 @@ import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.framework.recipes.locks.Lease;
 import org.apache.curator.framework.recipes.locks.Revoker;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Curator's blocking recipes, with participants that are connected to different servers.
-@ExtendWith(SharedEnsemble.class)
-final class CuratorLocksTest {
-    private static final int PATIENCE_SECONDS = 60;
-
-    private final Participants participants;
-    private final String root;
-
-    CuratorLocksTest(Ensemble ensemble) {
-        participants = new Participants(ensemble);
-        root = participants.root();
+final class CuratorLocksTest extends CuratorRecipes {
+    @Test
+    void mutexLetsOneInAtATime() throws Exception {
+        var inside = new AtomicInteger();
+        var mostInside = new AtomicInteger();
+        var entries = new AtomicInteger();
+        Participants.runConcurrently(participant -> {
+            var mutex = new InterProcessMutex(client(participant), root + "/lock");
+            for (int i = 0; i < 5; i++) {
+                assertThat(mutex.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+                int now = inside.incrementAndGet();
+                mostInside.accumulateAndGet(now, Math::max);
+                entries.incrementAndGet();
+                inside.decrementAndGet();
+                mutex.release();
+            }
+        });
+        assertThat(entries).hasValue(15);
+        assertThat(mostInside).hasValue(1);
     }
 
-    @AfterEach
-    void closeClients() {
-        participants.close();
-    }
-
-    private CuratorFramework client(int participant) {
-        return participants.client(participant);
+    @Test
+    void leadershipPassesOnWhenTheLeaderLeaves() throws Exception {
+        var latches = new ArrayList<LeaderLatch>();
+        for (int i = 0; i < 3; i++) {
+            var latch = new LeaderLatch(client(i), root + "/leader", "participant-" + i);
+            latch.start();
+            latches.add(latch);
+        }
+        for (int left = 3; left > 0; left--) {
+            LeaderLatch leader = Eventually.yields(
+                    "a latch has leadership",
+                    () -> latches.stream().filter(LeaderLatch::hasLeadership).findFirst());
+            assertThat(latches.stream().filter(LeaderLatch::hasLeadership)).hasSize(1);
+            leader.close();
+            latches.remove(leader);
+        }
     }
 
     @Test
@@ -56,18 +71,18 @@ final class CuratorLocksTest {
         for (int i = 0; i < Participants.NUMBER; i++) {
             locks.add(new InterProcessReadWriteLock(client(i), root + "/shared"));
         }
-        assertThat(locks.get(0).readLock().acquire(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(locks.get(0).readLock().acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .isTrue();
-        assertThat(locks.get(1).readLock().acquire(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(locks.get(1).readLock().acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .isTrue();
         assertThat(locks.get(2).writeLock().acquire(100, TimeUnit.MILLISECONDS)).isFalse();
         locks.get(0).readLock().release();
         locks.get(1).readLock().release();
-        assertThat(locks.get(2).writeLock().acquire(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(locks.get(2).writeLock().acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .isTrue();
         assertThat(locks.get(0).readLock().acquire(100, TimeUnit.MILLISECONDS)).isFalse();
         // The holder of the write lock may also take the read lock.
-        assertThat(locks.get(2).readLock().acquire(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(locks.get(2).readLock().acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .isTrue();
         locks.get(2).readLock().release();
         locks.get(2).writeLock().release();
@@ -80,7 +95,7 @@ final class CuratorLocksTest {
         Participants.runConcurrently(participant -> {
             var semaphore = new InterProcessSemaphoreV2(client(participant), root + "/semaphore", 2);
             for (int i = 0; i < 4; i++) {
-                Lease lease = semaphore.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                Lease lease = semaphore.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 assertThat(lease).isNotNull();
                 mostOut.accumulateAndGet(out.incrementAndGet(), Math::max);
                 out.decrementAndGet();
@@ -94,10 +109,10 @@ final class CuratorLocksTest {
     void aSemaphoreMutexIsReleasedByAnyThread() throws Exception {
         var mutex = new InterProcessSemaphoreMutex(client(0), root + "/semaphore-mutex");
         var other = new InterProcessSemaphoreMutex(client(1), root + "/semaphore-mutex");
-        assertThat(mutex.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(mutex.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(other.acquire(100, TimeUnit.MILLISECONDS)).isFalse();
         mutex.release();
-        assertThat(other.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(other.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         other.release();
     }
 
@@ -106,13 +121,13 @@ final class CuratorLocksTest {
         List<String> paths = List.of(root + "/one", root + "/two");
         var both = new InterProcessMultiLock(client(0), paths);
         var second = new InterProcessMutex(client(1), paths.get(1));
-        assertThat(second.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(second.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(both.acquire(200, TimeUnit.MILLISECONDS)).isFalse();
         var first = new InterProcessMutex(client(2), paths.get(0));
-        assertThat(first.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(first.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         first.release();
         second.release();
-        assertThat(both.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(both.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         both.release();
     }
 
@@ -121,14 +136,14 @@ final class CuratorLocksTest {
         var asked = new AtomicBoolean();
         var mutex = new InterProcessMutex(client(0), root + "/revocable");
         mutex.makeRevocable(_ -> asked.set(true));
-        assertThat(mutex.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(mutex.acquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         CuratorFramework other = participants.synced(1);
         String holder = new InterProcessMutex(other, root + "/revocable")
                 .getParticipantNodes()
                 .iterator()
                 .next();
         Revoker.attemptRevoke(other, holder);
-        Eventually.holds("the holder hears of it", asked::get);
+        Eventually.holds("the holder is notified", asked::get);
         mutex.release();
     }
 
@@ -145,7 +160,7 @@ final class CuratorLocksTest {
                 barrier.removeBarrier();
             } else {
                 var mine = new DistributedBarrier(client(participant), root + "/barrier");
-                assertThat(mine.waitOnBarrier(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                assertThat(mine.waitOnBarrier(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                         .isTrue();
                 int _ = passed.incrementAndGet();
             }
@@ -160,10 +175,10 @@ final class CuratorLocksTest {
         Participants.runConcurrently(participant -> {
             var barrier = new DistributedDoubleBarrier(client(participant), root + "/double", Participants.NUMBER);
             int _ = arrived.incrementAndGet();
-            assertThat(barrier.enter(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(barrier.enter(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(arrived).hasValue(Participants.NUMBER);
             int _ = leaving.incrementAndGet();
-            assertThat(barrier.leave(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(barrier.leave(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(leaving).hasValue(Participants.NUMBER);
         });
     }
@@ -189,7 +204,7 @@ final class CuratorLocksTest {
             selector.start();
             selectors.add(selector);
         }
-        assertThat(allHaveLed.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(allHaveLed.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(led).containsExactlyInAnyOrder("participant-0", "participant-1", "participant-2");
         selectors.forEach(LeaderSelector::close);
     }

@@ -3,32 +3,25 @@ package io.quorate.acceptance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.harness.Eventually;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.recipes.atomic.AtomicValue;
 import org.apache.curator.framework.recipes.atomic.CachedAtomicLong;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicInteger;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.atomic.PromotedToLock;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.curator.framework.recipes.cache.CuratorCacheListener;
 import org.apache.curator.framework.recipes.nodes.GroupMember;
 import org.apache.curator.framework.recipes.nodes.PersistentNode;
-import org.apache.curator.framework.recipes.queue.DistributedDelayQueue;
-import org.apache.curator.framework.recipes.queue.DistributedIdQueue;
-import org.apache.curator.framework.recipes.queue.DistributedPriorityQueue;
-import org.apache.curator.framework.recipes.queue.QueueBuilder;
-import org.apache.curator.framework.recipes.queue.QueueConsumer;
-import org.apache.curator.framework.recipes.queue.QueueSerializer;
-import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.framework.recipes.shared.SharedCount;
 import org.apache.curator.framework.recipes.shared.SharedValue;
 import org.apache.curator.framework.recipes.watch.PersistentWatcher;
-import org.apache.curator.framework.state.ConnectionState;
+import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.curator.x.discovery.ServiceCache;
 import org.apache.curator.x.discovery.ServiceDiscovery;
@@ -37,33 +30,10 @@ import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceProvider;
 import org.apache.curator.x.discovery.strategies.RoundRobinStrategy;
 import org.apache.zookeeper.CreateMode;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Curator's recipes for shared state: counters, values, queues, groups and service discovery.
-@ExtendWith(SharedEnsemble.class)
-final class CuratorValuesTest {
-    private static final int PATIENCE_SECONDS = 60;
-
-    private final Participants participants;
-    private final String root;
-
-    CuratorValuesTest(Ensemble ensemble) {
-        participants = new Participants(ensemble);
-        root = participants.root();
-    }
-
-    @AfterEach
-    void closeClients() {
-        participants.close();
-    }
-
-    private CuratorFramework client(int participant) {
-        return participants.client(participant);
-    }
-
+/// Curator's recipes for shared state: counters, values, caches, groups and service discovery.
+final class CuratorValuesTest extends CuratorRecipes {
     @Test
     void aSharedCountIsFollowedByAll() throws Exception {
         try (var one = new SharedCount(client(0), root + "/count", 7)) {
@@ -72,9 +42,9 @@ final class CuratorValuesTest {
                 other.start();
                 assertThat(other.getCount()).isEqualTo(7);
                 assertThat(one.trySetCount(one.getVersionedValue(), 8)).isTrue();
-                Eventually.holds("followed", () -> other.getCount() == 8);
+                Eventually.holds("the other client sees the value", () -> other.getCount() == 8);
                 other.setCount(9);
-                Eventually.holds("followed", () -> one.getCount() == 9);
+                Eventually.holds("the other client sees the value", () -> one.getCount() == 9);
             }
         }
     }
@@ -87,11 +57,57 @@ final class CuratorValuesTest {
             other.start();
             var old = other.getVersionedValue();
             one.setValue("b".getBytes(UTF_8));
-            Eventually.holds("followed", () -> new String(other.getValue(), UTF_8).equals("b"));
+            Eventually.holds("the other client sees the value", () -> new String(other.getValue(), UTF_8).equals("b"));
             assertThat(other.trySetValue(old, "c".getBytes(UTF_8))).isFalse();
             assertThat(other.trySetValue(other.getVersionedValue(), "d".getBytes(UTF_8)))
                     .isTrue();
-            Eventually.holds("followed", () -> new String(one.getValue(), UTF_8).equals("d"));
+            Eventually.holds("the other client sees the value", () -> new String(one.getValue(), UTF_8).equals("d"));
+        }
+    }
+
+    @Test
+    void atomicLongLosesNoIncrement() throws Exception {
+        Participants.runConcurrently(participant -> {
+            var counter = new DistributedAtomicLong(
+                    client(participant), root + "/counter", new ExponentialBackoffRetry(5, 20));
+            for (int done = 0; done < 10; ) {
+                AtomicValue<Long> value = counter.increment();
+                done += value.succeeded() ? 1 : 0;
+            }
+        });
+        client(0).sync().forPath(root + "/counter");
+        var counter = new DistributedAtomicLong(client(0), root + "/counter", new ExponentialBackoffRetry(5, 20));
+        assertThat(counter.get().postValue()).isEqualTo(30);
+    }
+
+    @Test
+    void cacheFollowsASubtree() throws Exception {
+        var seen = new CopyOnWriteArrayList<String>();
+        client(0).create().creatingParentsIfNeeded().forPath(root + "/cached/a", "1".getBytes(UTF_8));
+        client(1).sync().forPath(root + "/cached");
+        try (CuratorCache cache = CuratorCache.build(client(1), root + "/cached")) {
+            cache.listenable()
+                    .addListener(CuratorCacheListener.builder()
+                            .forCreates(node -> seen.add("created " + node.getPath()))
+                            .forChanges((_, node) -> seen.add("changed " + node.getPath()))
+                            .forDeletes(node -> seen.add("deleted " + node.getPath()))
+                            .build());
+            cache.start();
+            Eventually.holds("the cache is filled", () -> seen.contains("created " + root + "/cached/a"));
+            client(0).create().forPath(root + "/cached/a/b", "2".getBytes(UTF_8));
+            client(2).sync().forPath(root + "/cached");
+            client(2).setData().forPath(root + "/cached/a", "3".getBytes(UTF_8));
+            client(2).delete().forPath(root + "/cached/a/b");
+            Eventually.holds("the cache has seen all changes", () -> seen.contains("deleted " + root + "/cached/a/b"));
+            Eventually.holds(
+                    "the cache holds the last data",
+                    () -> cache.get(root + "/cached/a")
+                            .map(node -> new String(node.getData(), UTF_8))
+                            .orElse("")
+                            .equals("3"));
+            assertThat(seen)
+                    .contains("created " + root + "/cached/a/b", "changed " + root + "/cached/a")
+                    .doesNotHaveDuplicates();
         }
     }
 
@@ -117,114 +133,9 @@ final class CuratorValuesTest {
     private PromotedToLock byLock() {
         return PromotedToLock.builder()
                 .lockPath(root + "/cached-lock")
-                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .retryPolicy(new RetryOneTime(1))
                 .build();
-    }
-
-    private static final class Words implements QueueSerializer<String> {
-        @Override
-        public byte[] serialize(String item) {
-            return item.getBytes(UTF_8);
-        }
-
-        @Override
-        public String deserialize(byte[] bytes) {
-            return new String(bytes, UTF_8);
-        }
-    }
-
-    private static final class Collector implements QueueConsumer<String> {
-        private final List<String> items = new CopyOnWriteArrayList<>();
-
-        @Override
-        public void consumeMessage(String message) {
-            items.add(message);
-        }
-
-        @Override
-        public void stateChanged(CuratorFramework client, ConnectionState newState) {
-            // The connection is not what is tested.
-        }
-    }
-
-    private QueueBuilder<String> queue(int participant, @Nullable QueueConsumer<String> consumer, String path) {
-        return QueueBuilder.builder(client(participant), consumer, new Words(), root + path);
-    }
-
-    @Test
-    void urgentItemsComeFirst() throws Exception {
-        var collector = new Collector();
-        try (DistributedPriorityQueue<String> producer =
-                        queue(0, null, "/urgent").buildPriorityQueue(0);
-                DistributedPriorityQueue<String> consumer = queue(1, collector, "/urgent")
-                        .lockPath(root + "/urgent-lock")
-                        .buildPriorityQueue(0)) {
-            producer.start();
-            producer.put("late", 30);
-            producer.put("soon", 20);
-            producer.put("now", 10);
-            Eventually.holds(
-                    "all are there",
-                    () -> participants
-                                    .synced(1)
-                                    .getChildren()
-                                    .forPath(root + "/urgent")
-                                    .size()
-                            == 3);
-            consumer.start();
-            Eventually.holds("all have come", () -> collector.items.size() == 3);
-        }
-        assertThat(collector.items).containsExactly("now", "soon", "late");
-    }
-
-    @Test
-    void delayedItemsWaitForTheirTime() throws Exception {
-        var collector = new Collector();
-        try (DistributedDelayQueue<String> producer = queue(0, null, "/delayed").buildDelayQueue();
-                DistributedDelayQueue<String> consumer =
-                        queue(1, collector, "/delayed").buildDelayQueue()) {
-            producer.start();
-            consumer.start();
-            producer.put("later", System.currentTimeMillis() + 1_000);
-            producer.put("now", System.currentTimeMillis());
-            Eventually.holds("all have come", () -> collector.items.size() == 2);
-        }
-        assertThat(collector.items).containsExactly("now", "later");
-    }
-
-    @Test
-    void itemsWithAnIdCanBeTakenBack() throws Exception {
-        var collector = new Collector();
-        try (DistributedIdQueue<String> producer = queue(0, null, "/ids").buildIdQueue();
-                DistributedIdQueue<String> consumer =
-                        queue(1, collector, "/ids").buildIdQueue()) {
-            producer.start();
-            producer.put("kept", "a");
-            producer.put("taken back", "b");
-            assertThat(producer.remove("b")).isEqualTo(1);
-            consumer.start();
-            Eventually.holds("it has come", () -> !collector.items.isEmpty());
-        }
-        assertThat(collector.items).containsExactly("kept");
-    }
-
-    @Test
-    void theSimpleQueueIsABlockingOne() throws Exception {
-        var in = new SimpleDistributedQueue(client(0), root + "/simple");
-        var out = new SimpleDistributedQueue(client(1), root + "/simple");
-        Participants.runConcurrently(participant -> {
-            if (participant == 0) {
-                assertThat(in.offer("a".getBytes(UTF_8))).isTrue();
-                assertThat(in.offer("b".getBytes(UTF_8))).isTrue();
-            } else if (participant == 1) {
-                assertThat(out.take()).asString(UTF_8).isEqualTo("a");
-                assertThat(out.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
-                        .asString(UTF_8)
-                        .isEqualTo("b");
-            }
-        });
-        assertThat(out.poll()).isNull();
     }
 
     @Test
@@ -233,9 +144,13 @@ final class CuratorValuesTest {
             one.start();
             try (var other = new GroupMember(client(1), root + "/group", "other", "2".getBytes(UTF_8))) {
                 other.start();
-                Eventually.holds("both", () -> one.getCurrentMembers().keySet().containsAll(List.of("one", "other")));
+                Eventually.holds(
+                        "both members are listed",
+                        () -> one.getCurrentMembers().keySet().containsAll(List.of("one", "other")));
             }
-            Eventually.holds("one", () -> !one.getCurrentMembers().containsKey("other"));
+            Eventually.holds(
+                    "the closed member is removed",
+                    () -> !one.getCurrentMembers().containsKey("other"));
         }
     }
 
@@ -244,13 +159,16 @@ final class CuratorValuesTest {
         byte[] data = "here".getBytes(UTF_8);
         try (var node = new PersistentNode(client(0), CreateMode.EPHEMERAL, false, root + "/persistent/n", data)) {
             node.start();
-            assertThat(node.waitForInitialCreate(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(node.waitForInitialCreate(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
             participants.synced(1).delete().forPath(root + "/persistent/n");
             Eventually.holds(
-                    "made again", () -> participants.synced(1).checkExists().forPath(root + "/persistent/n") != null);
+                    "the znode is created again",
+                    () -> participants.synced(1).checkExists().forPath(root + "/persistent/n") != null);
         }
-        Eventually.holds("gone", () -> participants.synced(1).checkExists().forPath(root + "/persistent/n") == null);
+        Eventually.holds(
+                "the entry is deleted",
+                () -> participants.synced(1).checkExists().forPath(root + "/persistent/n") == null);
     }
 
     @Test
@@ -265,7 +183,7 @@ final class CuratorValuesTest {
             client(0).create().forPath(root + "/watched/a");
             client(0).setData().forPath(root + "/watched/a");
             client(0).delete().forPath(root + "/watched/a");
-            Eventually.holds("all has been seen", () -> seen.contains("NodeDeleted " + root + "/watched/a"));
+            Eventually.holds("all events have arrived", () -> seen.contains("NodeDeleted " + root + "/watched/a"));
         }
         assertThat(seen.stream().filter(event -> event.endsWith("/a")))
                 .containsExactly(
@@ -282,7 +200,7 @@ final class CuratorValuesTest {
             cache.start();
             client(0).setData().forPath(root + "/single", "2".getBytes(UTF_8));
             Eventually.holds(
-                    "followed",
+                    "the other client sees the value",
                     () -> cache.get(root + "/single")
                             .flatMap(node -> Optional.ofNullable(node.getData()))
                             .map(data -> new String(data, UTF_8))
@@ -335,5 +253,21 @@ final class CuratorValuesTest {
                                 && cache.getInstances().getFirst().getPort() == 2);
             }
         }
+    }
+
+    @Test
+    void servicesAreDiscoveredForAsLongAsTheyLive() throws Exception {
+        try (ServiceDiscovery<Void> asking = discovery(0)) {
+            try (ServiceDiscovery<Void> offering = discovery(1)) {
+                offering.registerService(shop(8080));
+                Eventually.holds("the service is found", () -> ports(asking).equals(List.of(8080)));
+            }
+            Eventually.holds("the entry is deleted", () -> ports(asking).isEmpty());
+        }
+    }
+
+    private static List<Integer> ports(ServiceDiscovery<Void> discovery) throws Exception {
+        Collection<ServiceInstance<Void>> found = discovery.queryForInstances("shop");
+        return found.stream().map(ServiceInstance::getPort).toList();
     }
 }

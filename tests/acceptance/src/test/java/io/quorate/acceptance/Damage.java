@@ -1,8 +1,5 @@
 package io.quorate.acceptance;
 
-import static io.quorate.acceptance.Damage.Outcome.REFUSES;
-import static io.quorate.acceptance.Damage.Outcome.SERVES;
-
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.DataFiles.LogRecord;
 import java.nio.file.Path;
@@ -14,132 +11,118 @@ import java.util.function.Function;
 /// @param name the description in test reports
 /// @param corruption corrupts a file and returns it
 record Damage(String name, Outcome outcome, Function<DataFiles, Path> corruption) {
-    private static final List<Damage> ALL = List.of(
-            // ---- the newest log file, which has all txns after the newest snapshot
-            new Damage("log with another magic", REFUSES, files -> DataFiles.flip(newestLog(files), 0)),
-            // Not checked, as in ZooKeeper.
-            new Damage("log with another version", SERVES, files -> DataFiles.flip(newestLog(files), 7)),
-            new Damage(
-                    "log with another end of the log before", REFUSES, files -> DataFiles.flip(newestLog(files), 12)),
-            new Damage("record with another checksum", REFUSES, files -> flip(middle(files), LogRecord::offset, 7)),
-            new Damage(
-                    "record with a checksum of more bits", REFUSES, files -> flip(middle(files), LogRecord::offset, 0)),
-            new Damage("record that seems longer", REFUSES, files -> flip(middle(files), LogRecord::lengthField, 3)),
-            new Damage("record that seems very long", REFUSES, files -> flip(middle(files), LogRecord::lengthField, 0)),
-            new Damage(
-                    "record that seems empty",
-                    REFUSES,
-                    files -> DataFiles.overwrite(newestLog(files), middle(files).lengthField(), new byte[4])),
-            new Damage("record of another session", REFUSES, files -> flip(middle(files), LogRecord::entry, 3)),
-            new Damage("record with another zxid", REFUSES, files -> flip(middle(files), LogRecord::entry, 19)),
-            new Damage("record of another type", REFUSES, files -> flip(middle(files), LogRecord::entry, 31)),
-            new Damage("record with another body", REFUSES, files -> flip(middle(files), LogRecord::body, 5)),
-            new Damage("record with another end", REFUSES, files -> flip(middle(files), LogRecord::endOfRecord, 0)),
-            new Damage("last record with another body", REFUSES, files -> flip(last(files), LogRecord::body, 5)),
-            // A crash can cause these. The lost txns were not acknowledged, or the peers have them.
-            new Damage(
-                    "last record without its end",
-                    SERVES,
-                    files -> DataFiles.truncate(newestLog(files), last(files).body())),
-            new Damage(
-                    "last records never written",
-                    SERVES,
-                    files -> DataFiles.zero(newestLog(files), middle(files).offset())),
-            new Damage(
-                    "log with something behind its end",
-                    REFUSES,
-                    files ->
-                            DataFiles.append(newestLog(files), "what stands here is longer than the head of a record")),
-            new Damage("log without content", SERVES, files -> DataFiles.truncate(newestLog(files), 0)),
-            new Damage("log that is gone", SERVES, files -> DataFiles.remove(newestLog(files))),
-
-            // ---- older log files, which matter only if the newest snapshot is unreadable
-            new Damage(
-                    "old record with another body",
-                    SERVES,
-                    files -> flip(middle(files.logs().getFirst()), LogRecord::body, 5)),
-            new Damage(
-                    "old log that is gone",
-                    SERVES,
-                    files -> DataFiles.remove(files.logs().getFirst())),
-            new Damage("old record and newest snapshot", REFUSES, files -> {
-                Path _ = DataFiles.flip(newestSnapshot(files), 2000);
-                return flip(middle(secondNewestLog(files)), LogRecord::body, 5);
-            }),
-            new Damage("old log gone and newest snapshot damaged", REFUSES, files -> {
-                Path _ = DataFiles.remove(secondNewestLog(files));
-                Path _ = DataFiles.flip(newestSnapshot(files), 2000);
-                // The error names the log that comes after the gap.
-                return newestLog(files);
-            }),
-
-            // ---- the newest snapshot: the previous one and the log replace it
-            new Damage("snapshot with another magic", SERVES, files -> DataFiles.flip(newestSnapshot(files), 0)),
-            new Damage(
-                    "snapshot with another number of sessions",
-                    SERVES,
-                    files -> DataFiles.flip(newestSnapshot(files), 19)),
-            new Damage("snapshot with another znode", SERVES, files -> DataFiles.flip(newestSnapshot(files), 2000)),
-            new Damage("snapshot cut in the middle", SERVES, files -> DataFiles.truncate(newestSnapshot(files), 2000)),
-            new Damage("snapshot cut at a seal", SERVES, files -> cutSnapshot(newestSnapshot(files), 54)),
-            new Damage("snapshot without content", SERVES, files -> DataFiles.truncate(newestSnapshot(files), 0)),
-            new Damage("snapshot that is gone", SERVES, files -> DataFiles.remove(newestSnapshot(files))),
-
-            // ---- the only snapshot: there is no fallback
-            new Damage("only snapshot with another magic", REFUSES, files -> DataFiles.flip(onlySnapshot(files), 3)),
-            new Damage("only snapshot of another version", REFUSES, files -> DataFiles.flip(onlySnapshot(files), 7)),
-            new Damage(
-                    "only snapshot with another number of sessions",
-                    REFUSES,
-                    files -> DataFiles.flip(onlySnapshot(files), 16)),
-            new Damage("only snapshot with another session", REFUSES, files -> DataFiles.flip(onlySnapshot(files), 27)),
-            new Damage("only snapshot with another znode", REFUSES, files -> DataFiles.flip(onlySnapshot(files), 2000)),
-            new Damage("only snapshot with another seal", REFUSES, files -> flipFromEnd(onlySnapshot(files), 60)),
-            new Damage("only snapshot with another digest", REFUSES, files -> flipFromEnd(onlySnapshot(files), 40)),
-            new Damage("only snapshot with another last seal", REFUSES, files -> flipFromEnd(onlySnapshot(files), 6)),
-            new Damage(
-                    "only snapshot cut in the middle", REFUSES, files -> DataFiles.truncate(onlySnapshot(files), 2000)),
-            new Damage("only snapshot without content", REFUSES, files -> DataFiles.truncate(onlySnapshot(files), 0)),
-
-            // ---- epochs
-            new Damage(
-                    "accepted epoch without content", REFUSES, files -> DataFiles.replace(files.acceptedEpoch(), "")),
-            new Damage(
-                    "accepted epoch that is no number",
-                    REFUSES,
-                    files -> DataFiles.replace(files.acceptedEpoch(), "1\u0000")),
-            new Damage(
-                    "accepted epoch below the current",
-                    REFUSES,
-                    files -> DataFiles.replace(files.acceptedEpoch(), "0")),
-            // The server rejects lower epochs, so the leader steps down and a higher epoch begins.
-            new Damage("accepted epoch far above", SERVES, files -> DataFiles.replace(files.acceptedEpoch(), "9")),
-            new Damage("accepted epoch with another digit", REFUSES, files -> DataFiles.flip(files.acceptedEpoch(), 0)),
-            new Damage(
-                    "accepted epoch with another checksum", REFUSES, files -> DataFiles.flip(files.acceptedEpoch(), 5)),
-            new Damage("accepted epoch that is gone", REFUSES, files -> DataFiles.remove(files.acceptedEpoch())),
-            new Damage("current epoch without content", REFUSES, files -> DataFiles.replace(files.currentEpoch(), "")),
-            new Damage(
-                    "current epoch that is no number", REFUSES, files -> DataFiles.replace(files.currentEpoch(), "q")),
-            new Damage(
-                    "current epoch above the accepted", REFUSES, files -> DataFiles.replace(files.currentEpoch(), "9")),
-            new Damage(
-                    "current epoch below the history", SERVES, files -> DataFiles.replace(files.currentEpoch(), "0")),
-            new Damage("current epoch with another digit", REFUSES, files -> DataFiles.flip(files.currentEpoch(), 0)),
-            new Damage("current epoch that is gone", SERVES, files -> DataFiles.remove(files.currentEpoch())),
-            new Damage(
-                    "unfinished epoch",
-                    SERVES,
-                    files -> DataFiles.replace(files.versionTwo().resolve("currentEpoch.tmp"), "7")),
-
-            // ---- myid
-            new Damage("my id that is gone", REFUSES, files -> DataFiles.remove(files.myId())),
-            new Damage("my id without content", REFUSES, files -> DataFiles.replace(files.myId(), "")),
-            new Damage("my id that is no number", REFUSES, files -> DataFiles.replace(files.myId(), "s\n")),
-            new Damage("my id that nobody knows", REFUSES, files -> DataFiles.replace(files.myId(), "19\n")));
-
     static List<Damage> all() {
-        return ALL;
+        return List.of(
+                // ---- the newest log file, which has all txns after the newest snapshot
+                refused("log with another magic", files -> DataFiles.flip(newestLog(files), 0)),
+                // Not checked, as in ZooKeeper.
+                recovered("log with another version", files -> DataFiles.flip(newestLog(files), 7)),
+                refused("log with another end of the log before", files -> DataFiles.flip(newestLog(files), 12)),
+                refused("record with another checksum", files -> flip(middle(files), LogRecord::offset, 7)),
+                refused("record with a checksum of more bits", files -> flip(middle(files), LogRecord::offset, 0)),
+                refused("record that seems longer", files -> flip(middle(files), LogRecord::lengthField, 3)),
+                refused("record that seems very long", files -> flip(middle(files), LogRecord::lengthField, 0)),
+                refused(
+                        "record that seems empty",
+                        files -> DataFiles.overwrite(
+                                newestLog(files), middle(files).lengthField(), new byte[4])),
+                refused("record of another session", files -> flip(middle(files), LogRecord::entry, 3)),
+                refused("record with another zxid", files -> flip(middle(files), LogRecord::entry, 19)),
+                refused("record of another type", files -> flip(middle(files), LogRecord::entry, 31)),
+                refused("record with another body", files -> flip(middle(files), LogRecord::body, 5)),
+                refused("record with another end", files -> flip(middle(files), LogRecord::endOfRecord, 0)),
+                refused("last record with another body", files -> flip(last(files), LogRecord::body, 5)),
+                // A crash can cause these. The lost txns were not acknowledged, or the peers have them.
+                recovered(
+                        "last record without its end",
+                        files ->
+                                DataFiles.truncate(newestLog(files), last(files).body())),
+                recovered(
+                        "last records never written",
+                        files -> DataFiles.zero(newestLog(files), middle(files).offset())),
+                refused(
+                        "log with something behind its end",
+                        files -> DataFiles.append(
+                                newestLog(files), "what stands here is longer than the head of a record")),
+                recovered("log without content", files -> DataFiles.truncate(newestLog(files), 0)),
+                recovered("log that is gone", files -> DataFiles.remove(newestLog(files))),
+
+                // ---- older log files, which matter only if the newest snapshot is unreadable
+                recovered(
+                        "old record with another body",
+                        files -> flip(middle(files.logs().getFirst()), LogRecord::body, 5)),
+                recovered(
+                        "old log that is gone",
+                        files -> DataFiles.remove(files.logs().getFirst())),
+                refused("old record and newest snapshot", files -> {
+                    Path _ = DataFiles.flip(newestSnapshot(files), 2000);
+                    return flip(middle(secondNewestLog(files)), LogRecord::body, 5);
+                }),
+                refused("old log gone and newest snapshot damaged", files -> {
+                    Path _ = DataFiles.remove(secondNewestLog(files));
+                    Path _ = DataFiles.flip(newestSnapshot(files), 2000);
+                    // The error names the log that comes after the gap.
+                    return newestLog(files);
+                }),
+
+                // ---- the newest snapshot: the previous one and the log replace it
+                recovered("snapshot with another magic", files -> DataFiles.flip(newestSnapshot(files), 0)),
+                recovered(
+                        "snapshot with another number of sessions", files -> DataFiles.flip(newestSnapshot(files), 19)),
+                recovered("snapshot with another znode", files -> DataFiles.flip(newestSnapshot(files), 2000)),
+                recovered("snapshot cut in the middle", files -> DataFiles.truncate(newestSnapshot(files), 2000)),
+                recovered("snapshot cut at a seal", files -> cutSnapshot(newestSnapshot(files), 54)),
+                recovered("snapshot without content", files -> DataFiles.truncate(newestSnapshot(files), 0)),
+                recovered("snapshot that is gone", files -> DataFiles.remove(newestSnapshot(files))),
+
+                // ---- the only snapshot: there is no fallback
+                refused("only snapshot with another magic", files -> DataFiles.flip(onlySnapshot(files), 3)),
+                refused("only snapshot of another version", files -> DataFiles.flip(onlySnapshot(files), 7)),
+                refused(
+                        "only snapshot with another number of sessions",
+                        files -> DataFiles.flip(onlySnapshot(files), 16)),
+                refused("only snapshot with another session", files -> DataFiles.flip(onlySnapshot(files), 27)),
+                refused("only snapshot with another znode", files -> DataFiles.flip(onlySnapshot(files), 2000)),
+                refused("only snapshot with another seal", files -> flipFromEnd(onlySnapshot(files), 60)),
+                refused("only snapshot with another digest", files -> flipFromEnd(onlySnapshot(files), 40)),
+                refused("only snapshot with another last seal", files -> flipFromEnd(onlySnapshot(files), 6)),
+                refused("only snapshot cut in the middle", files -> DataFiles.truncate(onlySnapshot(files), 2000)),
+                refused("only snapshot without content", files -> DataFiles.truncate(onlySnapshot(files), 0)),
+
+                // ---- epochs
+                refused("accepted epoch without content", files -> DataFiles.replace(files.acceptedEpoch(), "")),
+                refused(
+                        "accepted epoch that is no number",
+                        files -> DataFiles.replace(files.acceptedEpoch(), "1\u0000")),
+                refused("accepted epoch below the current", files -> DataFiles.replace(files.acceptedEpoch(), "0")),
+                // The server rejects lower epochs, so the leader steps down and a higher epoch begins.
+                recovered("accepted epoch far above", files -> DataFiles.replace(files.acceptedEpoch(), "9")),
+                refused("accepted epoch with another digit", files -> DataFiles.flip(files.acceptedEpoch(), 0)),
+                refused("accepted epoch with another checksum", files -> DataFiles.flip(files.acceptedEpoch(), 5)),
+                refused("accepted epoch that is gone", files -> DataFiles.remove(files.acceptedEpoch())),
+                refused("current epoch without content", files -> DataFiles.replace(files.currentEpoch(), "")),
+                refused("current epoch that is no number", files -> DataFiles.replace(files.currentEpoch(), "q")),
+                refused("current epoch above the accepted", files -> DataFiles.replace(files.currentEpoch(), "9")),
+                recovered("current epoch below the history", files -> DataFiles.replace(files.currentEpoch(), "0")),
+                refused("current epoch with another digit", files -> DataFiles.flip(files.currentEpoch(), 0)),
+                recovered("current epoch that is gone", files -> DataFiles.remove(files.currentEpoch())),
+                recovered(
+                        "unfinished epoch",
+                        files -> DataFiles.replace(files.versionTwo().resolve("currentEpoch.tmp"), "7")),
+
+                // ---- myid
+                refused("my id that is gone", files -> DataFiles.remove(files.myId())),
+                refused("my id without content", files -> DataFiles.replace(files.myId(), "")),
+                refused("my id that is no number", files -> DataFiles.replace(files.myId(), "s\n")),
+                refused("my id that nobody knows", files -> DataFiles.replace(files.myId(), "19\n")));
+    }
+
+    private static Damage refused(String name, Function<DataFiles, Path> corruption) {
+        return new Damage(name, Outcome.REFUSES, corruption);
+    }
+
+    private static Damage recovered(String name, Function<DataFiles, Path> corruption) {
+        return new Damage(name, Outcome.SERVES, corruption);
     }
 
     /// The reaction of the damaged server while its peers are healthy.

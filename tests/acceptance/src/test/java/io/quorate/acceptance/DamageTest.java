@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
@@ -16,14 +15,11 @@ import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,14 +46,13 @@ final class DamageTest {
 
     @BeforeAll
     static void createFiles() throws Exception {
-        ensemble = testbed.ensemble(
-                        Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "200", "preAllocSize", "64"))
+        ensemble = testbed.ensemble(3, Map.of("snapCount", "200", "preAllocSize", "64"))
                 .start();
         victim = ensemble.followers().getFirst();
         // The snapshots should contain a session, so this one must not expire.
         RawSession session = testbed.closing(new RawSession(victim, 60_000));
         session.createEphemeral("/ephemeral");
-        var files = new DataFiles(victim.dataDirectory());
+        var files = victim.data();
         int floods = 0;
         do {
             if (!victim.alive()) {
@@ -73,7 +68,7 @@ final class DamageTest {
             victim.stop();
         } while (floods < MAX_FLOODS && !hasEnoughFiles(files));
         intact = new DataFiles(testbed.directory().resolve("whole"));
-        new DataFiles(victim.dataDirectory()).copyTo(intact.directory());
+        victim.data().copyTo(intact.directory());
         assertThat(hasEnoughFiles(intact))
                 .as("several snapshots, several logs, txns behind the last snapshot")
                 .isTrue();
@@ -90,15 +85,14 @@ final class DamageTest {
         victim.kill();
         intact.copyTo(victim.dataDirectory());
         try (StockClient client = StockClient.connect(ensemble.running())) {
-            String _ =
-                    client.zk().create("/later-" + written++, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create("/later-" + written++);
         }
     }
 
     @ParameterizedTest
     @MethodSource("io.quorate.acceptance.Damage#all")
     void noDamageIsServed(Damage damage) throws Exception {
-        Path file = damage.applyTo(new DataFiles(victim.dataDirectory()));
+        Path file = damage.applyTo(victim.data());
         switch (damage.outcome()) {
             case REFUSES -> assertThatThrownBy(DamageTest::startInThisJvm).hasMessageContaining(file.toString());
             case SERVES -> {
@@ -120,13 +114,13 @@ final class DamageTest {
 
     @Test
     void anInvalidMyidIsReportedAndTheProcessExits() throws Exception {
-        Path file = DataFiles.replace(new DataFiles(victim.dataDirectory()).myId(), "s\n");
+        Path file = DataFiles.replace(victim.data().myId(), "s\n");
         assertThat(startAndExpectExit()).contains(file.toString());
     }
 
     @Test
     void aServerWithNothingLeftGetsEverythingFromItsPeers() throws Exception {
-        Path log = new DataFiles(victim.dataDirectory()).logs().getLast();
+        Path log = victim.data().logs().getLast();
         Path _ = DataFiles.flip(log, DataFiles.records(log).getFirst().body());
         assertThat(startAndExpectExit()).contains("version-2 can be moved out of " + victim.dataDirectory());
         // As the error message advises.
@@ -145,7 +139,7 @@ final class DamageTest {
     void noFlippedBitIsServed() throws Exception {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(3);
         for (int round = 0; round < 150; round++) {
-            DataFiles files = new DataFiles(victim.dataDirectory());
+            DataFiles files = victim.data();
             List<Path> all = random.nextBoolean() ? files.logs() : files.snapshots();
             Path file = all.get(random.nextInt(all.size()));
             DataFiles.flip(file, random.nextInt(DataFiles.content(file).length));
@@ -168,8 +162,7 @@ final class DamageTest {
         assertThat(victim.awaitServingOrExit())
                 .as("it serves:\n" + victim.lastLines())
                 .isEmpty();
-        List<String> said = victim.logLines();
-        String complaint = String.join("\n", said.subList(before, said.size()));
+        String complaint = victim.logAfter(before);
         assertThat(victim.exitCode()).as(complaint).isIn(1, 2);
         assertThat(complaint).contains("ERROR").doesNotContain("Unexpected exception");
         return complaint;

@@ -52,21 +52,22 @@ final class DataCentersTest {
             ensemble.proxies().partition(here, there);
             for (Member observer : there) {
                 Eventually.holds(
-                        observer + " lets read", () -> observer.ask("isro").equals("ro"));
+                        observer + " serves read-only clients",
+                        () -> observer.ask("isro").equals("ro"));
             }
             workload.awaitProgress();
             try (StockClient reader = StockClient.readOnlyAllowed(Ensemble.connectString(there), TIMEOUT_MILLIS)) {
-                Eventually.holds("a reader is let in", () -> reader.zk().getState() == States.CONNECTEDREADONLY);
+                Eventually.holds(
+                        "a read-only client connects", () -> reader.zk().getState() == States.CONNECTEDREADONLY);
                 assertThat(reader.zk().getData("/there", false, null)).isEqualTo("yes".getBytes(UTF_8));
             }
 
             ensemble.proxies().heal();
             for (Member observer : there) {
-                Eventually.holds(observer + " observes", () -> observer.mode().equals(Optional.of(Mode.OBSERVER)));
+                observer.awaitMode(Mode.OBSERVER);
             }
             client.awaitConnected();
-            assertThat(client.zk().exists("/there", false).getEphemeralOwner())
-                    .isEqualTo(client.zk().getSessionId());
+            client.assertOwns("/there");
             workload.awaitProgress();
             workload.pause();
             workload.verify(Agreement.assertSameTrees(ensemble));
@@ -77,7 +78,7 @@ final class DataCentersTest {
     /// txns could be lost.
     @Test
     void aServerWhoseDiskWasReplacedGetsEverythingBeforeItVotes() throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, QUORATE), Map.of("db.autocreate", "false"));
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of("db.autocreate", "false"));
         for (Member member : ensemble.members()) {
             Files.createFile(member.dataDirectory().resolve("initialize"));
         }
@@ -92,7 +93,7 @@ final class DataCentersTest {
             leader.kill();
             // The remaining server has all txns and the replaced one has none. They must not form a quorum.
             replaced.start();
-            Eventually.holds("it says that it waits", () -> saysThatItWaits(replaced));
+            Eventually.holds("the replaced server logs that it waits", () -> saysThatItWaits(replaced));
             assertThat(ensemble.running()).allMatch(member -> member.mode().isEmpty());
             leader.start();
             ensemble.awaitServing();

@@ -3,7 +3,6 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
@@ -14,12 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,7 +28,7 @@ final class DescriptorsTest {
     @Test
     void clientsAreRefusedBeforeTheLogHasNoFileLeft() throws Exception {
         Ensemble ensemble = testbed.ensemble(
-                Collections.nCopies(1, Flavor.underTest()),
+                1,
                 Map.of("maxClientCnxns", "0", "snapCount", "20", "preAllocSize", "64", "4lw.commands.whitelist", "*"));
         Member server = ensemble.member(1);
         Path limits = Files.writeString(testbed.directory().resolve("limits"), "ulimit -n " + LIMIT + "\n");
@@ -41,23 +36,22 @@ final class DescriptorsTest {
         server.startWith("BASH_ENV", limits.toString());
         ensemble.awaitServing();
         var client = testbed.closing(StockClient.connect(server));
-        client.awaitConnected();
 
         List<RawSession> crowd = connectUntilRefused(server);
         assertThat(crowd).hasSizeBetween(LIMIT / 10, LIMIT - LIMIT / 4);
         assertThat(server.lastLines())
                 .contains("too few file descriptors", "may have " + LIMIT + " open files (ulimit -n)");
-        long before = logFiles(server);
-        client.zk().create("/a", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        Eventually.holds("new log files are begun", () -> {
+        long before = server.data().logs().size();
+        client.create("/a");
+        Eventually.holds("the log rolls", () -> {
             client.zk().setData("/a", new byte[10], -1);
-            return logFiles(server) > before + 2;
+            return server.data().logs().size() > before + 2;
         });
         for (RawSession one : crowd) {
             one.close();
         }
         Eventually.passes(
-                "there is room again, and how many were refused can be read",
+                "mntr is answered again and counts the refused clients",
                 () -> assertThat(FourLetterWord.ask(server.clientPort(), "mntr"))
                         .containsPattern("zk_connections_closed_too_few_descriptors\\t[1-9]"));
     }
@@ -72,12 +66,5 @@ final class DescriptorsTest {
             // This one was refused.
         }
         return crowd;
-    }
-
-    private static long logFiles(Member server) throws IOException {
-        try (Stream<Path> files = Files.list(server.versionTwo())) {
-            return files.filter(file -> String.valueOf(file.getFileName()).startsWith("log."))
-                    .count();
-        }
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
@@ -12,7 +11,6 @@ import io.quorate.acceptance.harness.Volume;
 import io.quorate.harness.Eventually;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,8 +28,7 @@ final class DiskTest {
     @Test
     void serversWhoseDisksAreFullEndAndComeBackWithEverything() throws Exception {
         Ensemble ensemble = testbed.ensemble(
-                Collections.nCopies(3, Flavor.underTest()),
-                Map.of("initLimit", "12", "syncLimit", "8", "snapCount", "5000", "preAllocSize", "64"));
+                3, Map.of("initLimit", "12", "syncLimit", "8", "snapCount", "5000", "preAllocSize", "64"));
         var volumes = new ArrayList<Volume>();
         for (Member member : ensemble.members()) {
             Volume volume = volumeOf(member.asProcess());
@@ -65,16 +62,14 @@ final class DiskTest {
         TreeImage image = Agreement.assertSameTrees(ensemble);
         workload.verify(image);
         workload.endSessions();
-        TreeImage last = Agreement.assertSameTrees(ensemble);
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, last);
+        Agreement.stopAndAssertSameData(ensemble);
     }
 
     /// The txn log has free space; snapshots and epoch files have none.
     @Test
     void aFailedEpochWriteIsFatalAndAFailedSnapshotIsNot() throws Exception {
         Ensemble ensemble = testbed.ensemble(
-                Collections.nCopies(3, Flavor.underTest()),
+                3,
                 Map.of(
                         "initLimit",
                         "12",
@@ -97,7 +92,7 @@ final class DiskTest {
             volume.fill();
             Flood.create(client.zk(), "/b", 400);
             Eventually.passes(
-                    "it reports the snapshot",
+                    "/health reports the failed snapshot",
                     () -> assertThat(victim.page("/health"))
                             .contains("impaired", "cannot write the snapshot", "No space left on device"));
             volume.makeRoom();
@@ -123,7 +118,7 @@ final class DiskTest {
     /// Uses a file size limit, which needs no permission to mount.
     @Test
     void aFileThatMayNotGrowEndsTheServerToo() throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(1, Flavor.underTest()), Map.of("preAllocSize", "16"));
+        Ensemble ensemble = testbed.ensemble(1, Map.of("preAllocSize", "16"));
         Member alone = ensemble.member(1);
         alone.start();
         ensemble.awaitServing();
@@ -160,7 +155,7 @@ final class DiskTest {
             before.add(member.logLines().size());
         }
         volumes.forEach(Volume::fill);
-        Eventually.holds("two have ended", () -> ensemble.running().size() <= 1);
+        Eventually.holds("two servers have exited", () -> ensemble.running().size() <= 1);
         List<Member> last = ensemble.running();
         last.forEach(Member::stop);
         for (Member member : ensemble.members()) {
@@ -171,8 +166,7 @@ final class DiskTest {
     }
 
     private static void assertReportsFullDisk(Member member, int from) throws Exception {
-        List<String> said = member.logLines();
-        String words = String.join("\n", said.subList(from, said.size()));
+        String words = member.logAfter(from);
         assertThat(words)
                 .contains(
                         "ERROR",

@@ -4,7 +4,6 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -13,10 +12,8 @@ import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,12 +28,11 @@ final class DoctorCommandTest {
     final Testbed testbed = new Testbed();
 
     private Outcome doctor(Object... arguments) {
-        Object[] all = Stream.concat(Stream.of("doctor"), Stream.of(arguments)).toArray();
-        return Archive.script("quorate", all).in(testbed.directory()).run();
+        return testbed.quorate("doctor", arguments);
     }
 
     private Ensemble three(Flavor flavor) {
-        return testbed.ensemble(Collections.nCopies(3, flavor), SETTINGS);
+        return testbed.ensemble(3, flavor, SETTINGS);
     }
 
     private static Ensemble filled(Ensemble ensemble) throws Exception {
@@ -47,21 +43,13 @@ final class DoctorCommandTest {
         return ensemble;
     }
 
-    private static Object[] everything(Ensemble ensemble) {
-        return Stream.concat(
-                        ensemble.members().stream().map(Member::config),
-                        Stream.of("--server", ensemble.connectString()))
-                .toArray();
-    }
-
     @ParameterizedTest
-    @EnumSource(
-            value = Flavor.class,
-            names = {"APACHE", "QUORATE"})
+    @EnumSource(names = {"APACHE", "QUORATE"})
     void aHealthyEnsembleHasNothingWrongAndIsNotRepairedWhileItRuns(Flavor flavor) throws Exception {
         Ensemble ensemble = filled(three(flavor));
+        List<Path> configs = ensemble.members().stream().map(Member::config).toList();
         // On a busy machine requests may take long, and that is a warning.
-        assertThat(doctor(everything(ensemble)).out())
+        assertThat(doctor(configs, "--server", ensemble.connectString()).out())
                 .contains(flavor == APACHE ? "leader, 3.10.0" : "leader, 3.9.6")
                 .contains("is at work in it")
                 .doesNotContain("ERROR");
@@ -75,9 +63,7 @@ final class DoctorCommandTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = Flavor.class,
-            names = {"APACHE", "QUORATE"})
+    @EnumSource(names = {"APACHE", "QUORATE"})
     void filesAfterACrashAreHealthy(Flavor flavor) throws Exception {
         Ensemble ensemble = filled(three(flavor).asProcesses());
         ensemble.killAll();

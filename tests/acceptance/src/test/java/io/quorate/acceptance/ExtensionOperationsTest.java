@@ -12,6 +12,7 @@ import io.quorate.acceptance.harness.RawSession.Body;
 import io.quorate.acceptance.harness.RawSession.Reply;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.MultiHeader;
@@ -33,11 +35,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ExtensionOperationsTest {
     private static final Map<String, String> ENABLED =
             Map.of("extensionOperations", "true", "snapCount", "100", "commitLogCount", "50");
-    private static final int EXISTS = 3;
-    private static final int GET_DATA = 4;
-    private static final int GET_CHILDREN2 = 12;
-    private static final int MULTI = 14;
-    private static final int MULTI_READ = 22;
     private static final int FILTERED_LIST = 500;
     private static final int CHECK_NOT_EXISTS = 501;
     private static final int CREATE_IF_NOT_EXISTS = 502;
@@ -133,8 +130,7 @@ final class ExtensionOperationsTest {
     private static List<String> results(BinaryInputArchive in) throws IOException {
         List<String> results = new ArrayList<>();
         while (true) {
-            var header = new MultiHeader();
-            header.deserialize(in, "");
+            MultiHeader header = header(in);
             if (header.getDone()) {
                 return results;
             }
@@ -147,7 +143,7 @@ final class ExtensionOperationsTest {
     }
 
     private static byte[] flags(RawSession session) throws IOException {
-        return succeeded(session.ask(GET_DATA, watchable("/keeper/feature_flags")))
+        return succeeded(session.ask(OpCode.getData, watchable("/keeper/feature_flags")))
                 .body()
                 .readBuffer("");
     }
@@ -164,9 +160,7 @@ final class ExtensionOperationsTest {
                 everyOperation(session, stock, "/of-" + member.id());
             }
         }
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, image);
+        Agreement.stopAndAssertSameData(ensemble);
     }
 
     private static void everyOperation(RawSession session, StockClient stock, String top) throws Exception {
@@ -203,7 +197,7 @@ final class ExtensionOperationsTest {
         assertThat(session.ask(REMOVE_RECURSIVE, pathAnd(top, 2)).error()).isEqualTo(Code.NOTEMPTY.intValue());
 
         assertThat(results(succeeded(session.ask(
-                                MULTI,
+                                OpCode.multi,
                                 multi(
                                         new Part(CREATE_IF_NOT_EXISTS, creation(top, 0)),
                                         new Part(REMOVE_RECURSIVE, pathAnd(top, -1)),
@@ -213,7 +207,7 @@ final class ExtensionOperationsTest {
                         .body()))
                 .containsExactly("502:0 " + top, "503:0", "501:0", "502:0 " + top, "505:0");
         assertThat(results(succeeded(session.ask(
-                                MULTI,
+                                OpCode.multi,
                                 multi(
                                         new Part(REMOVE_RECURSIVE, pathAnd(top, -1)),
                                         new Part(CHECK_NOT_EXISTS, pathAnd("/zookeeper", -1)))))
@@ -221,20 +215,20 @@ final class ExtensionOperationsTest {
                 .containsExactly("-1:0", "-1:" + Code.NODEEXISTS.intValue());
         assertThat(stock.zk().getChildren(top, false)).isEmpty();
         BinaryInputArchive reads = succeeded(session.ask(
-                        MULTI_READ,
+                        OpCode.multiRead,
                         multi(
-                                new Part(EXISTS, watchable(top + "/missing")),
+                                new Part(OpCode.exists, watchable(top + "/missing")),
                                 new Part(FILTERED_LIST, list(top, 0)),
                                 new Part(LIST_RECURSIVE, pathAnd("/zookeeper", 1)),
-                                new Part(GET_DATA, watchable(top + "/missing")))))
+                                new Part(OpCode.getData, watchable(top + "/missing")))))
                 .body();
-        assertThat(header(reads)).isEqualTo(new MultiHeader(EXISTS, false, Code.NONODE.intValue()));
-        assertThat(header(reads)).isEqualTo(new MultiHeader(GET_CHILDREN2, false, OK));
+        assertThat(header(reads)).isEqualTo(new MultiHeader(OpCode.exists, false, Code.NONODE.intValue()));
+        assertThat(header(reads)).isEqualTo(new MultiHeader(OpCode.getChildren2, false, OK));
         assertThat(names(reads)).isEmpty();
         assertThat(stat(reads)).isEqualTo(stock.zk().exists(top, false));
         assertThat(header(reads)).isEqualTo(new MultiHeader(LIST_RECURSIVE, false, OK));
         assertThat(names(reads)).containsExactly("/zookeeper/config");
-        assertThat(header(reads)).isEqualTo(new MultiHeader(GET_DATA, false, Code.NONODE.intValue()));
+        assertThat(header(reads)).isEqualTo(new MultiHeader(OpCode.getData, false, Code.NONODE.intValue()));
         assertThat(header(reads)).isEqualTo(new MultiHeader(-1, true, -1));
     }
 
@@ -249,8 +243,8 @@ final class ExtensionOperationsTest {
             var events = new StockClient.Events();
             stock.zk().addWatch("/t", events, org.apache.zookeeper.AddWatchMode.PERSISTENT_RECURSIVE);
             succeeded(session.ask(REMOVE_RECURSIVE, pathAnd("/t", -1)));
-            io.quorate.harness.Eventually.holds(
-                    "all are heard of",
+            Eventually.holds(
+                    "each deletion is notified",
                     () -> events.ofZnodes().equals(List.of("NodeDeleted /t/a", "NodeDeleted /t/b", "NodeDeleted /t")));
         }
     }
@@ -270,15 +264,13 @@ final class ExtensionOperationsTest {
                 for (int i = 0; i < 150; i++) {
                     Part part = any(random);
                     Reply answer = random.nextInt(3) == 0
-                            ? session.ask(MULTI, multi(part, any(random), any(random)))
+                            ? session.ask(OpCode.multi, multi(part, any(random), any(random)))
                             : session.ask(part.type, part.body);
                     assertThat(answer.error()).isNotEqualTo(Code.UNIMPLEMENTED.intValue());
                 }
             }
         }
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, image);
+        Agreement.stopAndAssertSameData(ensemble);
     }
 
     private static Part any(RandomGenerator random) {
@@ -303,12 +295,12 @@ final class ExtensionOperationsTest {
         try (RawSession session = new RawSession(follower, SESSION_MILLIS);
                 StockClient stock = StockClient.connect(follower)) {
             assertThat(flags(session)).containsExactly(0b1100_0101, 0b1011_0110);
-            stock.zk().create("/p", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            stock.zk().create("/p/e", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            stock.create("/p");
+            stock.create("/p/e", CreateMode.EPHEMERAL);
             assertThat(names(
                             succeeded(session.ask(FILTERED_LIST, list("/p", 2))).body()))
                     .containsExactly("e");
-            assertThat(session.ask(MULTI, multi(new Part(TRY_REMOVE, pathAnd("/p", -1))))
+            assertThat(session.ask(OpCode.multi, multi(new Part(TRY_REMOVE, pathAnd("/p", -1))))
                             .error())
                     .isEqualTo(Code.MARSHALLINGERROR.intValue());
             assertThat(session.ask(TRY_REMOVE, pathAnd("/p/e", -1)).error()).isEqualTo(Code.UNIMPLEMENTED.intValue());

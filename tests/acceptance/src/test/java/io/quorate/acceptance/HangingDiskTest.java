@@ -5,22 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.HangingDisk;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,15 +40,15 @@ final class HangingDiskTest {
     }
 
     private void replaceLeader(int largeWrites) throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         Member leader = ensemble.member(3);
         leader.setDirectories(leader.dataDirectory(), leader.directory().resolve("txns"));
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
         StockClient writer = testbed.closing(StockClient.connect(List.of(ensemble.member(1), ensemble.member(2))));
-        writer.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        writer.create("/large");
         StockClient reader = testbed.closing(StockClient.connect(leader));
-        reader.zk().create("/value", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        reader.create("/value", new byte[] {1});
         reader.zk().getData("/value", true, null);
 
         disk.hang();
@@ -62,10 +57,9 @@ final class HangingDiskTest {
             Eventually.passes("a large write", () -> writer.zk().setData("/large", new byte[1_000_000], -1));
         }
         awaitReport(leader);
-        Eventually.holds(
-                "its client is disconnected", () -> reader.events().states().contains(KeeperState.Disconnected));
+        reader.awaitEvent(KeeperState.Disconnected);
         Eventually.passes("the others go on", () -> writer.zk().setData("/value", new byte[] {3}, -1));
-        assertThat(get(leader, "/ready").statusCode()).isEqualTo(503);
+        assertThat(Http.get(leader.adminPort(), "/ready").statusCode()).isEqualTo(503);
 
         disk.resume();
         awaitRecovery(leader);
@@ -80,12 +74,12 @@ final class HangingDiskTest {
     @Test
     @Tag("long")
     void aLeaderWhoseDiskIsSlowSlowsWritesDownAndGoesOnLeading() throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         Member leader = ensemble.member(3);
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
         StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
-        writer.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        writer.create("/large");
         StockClient reader = testbed.closing(StockClient.connect(leader));
 
         disk.slowDown();
@@ -93,7 +87,8 @@ final class HangingDiskTest {
             writer.zk().setData("/large", new byte[1_000_000], i);
         }
         Eventually.holds(
-                "the leader has it", () -> reader.zk().exists("/large", false).getVersion() == 150);
+                "the leader has applied all writes",
+                () -> reader.zk().exists("/large", false).getVersion() == 150);
 
         assertThat(reader.events().states()).doesNotContain(KeeperState.Disconnected);
         assertThat(ensemble.leader()).isSameAs(leader);
@@ -112,7 +107,7 @@ final class HangingDiskTest {
         for (HangingDisk disk : disks) {
             disk.hang();
         }
-        writer.zk().create("/value", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        writer.create("/value");
         for (Member learner : learners) {
             awaitReport(learner);
         }
@@ -129,12 +124,12 @@ final class HangingDiskTest {
     /// With a single client and a fast disk, the flush hangs on the event loop itself.
     @Test
     void aStandaloneServerReportsThatItsDiskHangs() throws Exception {
-        Ensemble ensemble = testbed.ensemble(List.of(Flavor.underTest()), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(1, SETTINGS);
         Member server = ensemble.member(1);
         HangingDisk disk = testbed.closing(new HangingDisk(server));
         ensemble.start();
         StockClient client = testbed.closing(StockClient.connect(server));
-        client.zk().create("/value", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        client.create("/value", new byte[] {1});
         for (int i = 0; i < 20; i++) {
             client.zk().setData("/value", new byte[] {1}, -1);
         }
@@ -152,26 +147,19 @@ final class HangingDiskTest {
 
     private static void awaitReport(Member server) throws Exception {
         server.awaitAdminServer();
-        Eventually.holds("it is not ready", () -> get(server, "/ready").statusCode() == 503);
-        Eventually.passes("it names the disk", () -> {
-            HttpResponse<String> health = get(server, "/health");
+        Eventually.holds(
+                "/ready fails", () -> Http.get(server.adminPort(), "/ready").statusCode() == 503);
+        Eventually.passes("/health reports the disk", () -> {
+            HttpResponse<String> health = Http.get(server.adminPort(), "/health");
             assertThat(health.statusCode()).isEqualTo(503);
             assertThat(health.body()).contains("not serving", "The disk has not completed a write");
         });
-        assertThat(get(server, "/live").statusCode()).isEqualTo(200);
+        assertThat(Http.get(server.adminPort(), "/live").statusCode()).isEqualTo(200);
     }
 
     private static void awaitRecovery(Member server) throws Exception {
-        Eventually.holds("it is ready", () -> get(server, "/ready").statusCode() == 200);
-        assertThat(get(server, "/health").body()).doesNotContain("The disk has not");
-    }
-
-    private static HttpResponse<String> get(Member server, String path) throws Exception {
-        URI page = URI.create("http://127.0.0.1:" + server.adminPort() + path);
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(
-                    HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(30)).build(),
-                    HttpResponse.BodyHandlers.ofString());
-        }
+        Eventually.holds(
+                "/ready succeeds", () -> Http.get(server.adminPort(), "/ready").statusCode() == 200);
+        assertThat(Http.get(server.adminPort(), "/health").body()).doesNotContain("The disk has not");
     }
 }

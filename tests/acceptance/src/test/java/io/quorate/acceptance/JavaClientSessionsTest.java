@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +36,7 @@ final class JavaClientSessionsTest {
 
     @BeforeEach
     void takeASubtree() throws Exception {
-        root = observer.zk().create("/sessions-", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+        root = observer.create("/sessions-", CreateMode.PERSISTENT_SEQUENTIAL);
     }
 
     @AfterEach
@@ -45,8 +44,8 @@ final class JavaClientSessionsTest {
         observer.close();
     }
 
-    private String createEphemeral(ZooKeeper zk, String name) throws Exception {
-        String path = zk.create(root + "/" + name, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    private String createEphemeral(StockClient client, String name) throws Exception {
+        String path = client.create(root + "/" + name, CreateMode.EPHEMERAL);
         awaitSeen(path);
         return path;
     }
@@ -85,7 +84,7 @@ final class JavaClientSessionsTest {
     void closingASessionRemovesItsEphemeralsFromAllServers() throws Exception {
         String path;
         try (StockClient client = StockClient.connect(ensemble.member(2))) {
-            path = createEphemeral(client.zk(), "e");
+            path = createEphemeral(client, "e");
         }
         awaitGone(path);
         assertThat(observer.zk().exists(root, false).getNumChildren()).isZero();
@@ -94,7 +93,7 @@ final class JavaClientSessionsTest {
     @Test
     void aSessionMovesToAnotherServerWithItsPassword() throws Exception {
         try (StockClient first = StockClient.connect(ensemble.member(1))) {
-            String path = createEphemeral(first.zk(), "e");
+            String path = createEphemeral(first, "e");
             try (StockClient second = attach(first.zk(), first.zk().getSessionPasswd(), 2)) {
                 second.awaitConnected();
                 assertThat(second.zk().getSessionId()).isEqualTo(first.zk().getSessionId());
@@ -110,9 +109,9 @@ final class JavaClientSessionsTest {
     @Test
     void aWrongPasswordEndsTheAttemptAndNotTheSession() throws Exception {
         try (StockClient owner = StockClient.connect(ensemble.member(1))) {
-            String path = createEphemeral(owner.zk(), "e");
+            String path = createEphemeral(owner, "e");
             try (StockClient thief = attach(owner.zk(), new byte[16], 2)) {
-                Eventually.holds("refused", () -> thief.events().states().contains(KeeperState.Expired));
+                thief.awaitEvent(KeeperState.Expired);
                 assertThatThrownBy(() -> thief.zk().exists("/", false))
                         .isInstanceOf(KeeperException.SessionExpiredException.class);
             }
@@ -141,9 +140,9 @@ final class JavaClientSessionsTest {
         try (StockClient idle1 = StockClient.connect(ensemble.member(1).address(), SHORT_MILLIS * 2);
                 StockClient idle2 = StockClient.connect(ensemble.member(2).address(), SHORT_MILLIS * 2);
                 StockClient idle3 = StockClient.connect(ensemble.member(3).address(), SHORT_MILLIS * 2)) {
-            String path1 = createEphemeral(idle1.zk(), "1");
-            String path2 = createEphemeral(idle2.zk(), "2");
-            String path3 = createEphemeral(idle3.zk(), "3");
+            String path1 = createEphemeral(idle1, "1");
+            String path2 = createEphemeral(idle2, "2");
+            String path3 = createEphemeral(idle3, "3");
             // An idle session with the same timeout serves as the clock.
             try (var clock = new RawSession(ensemble.member(1), SHORT_MILLIS * 2)) {
                 clock.createEphemeral(root + "/clock");
@@ -165,10 +164,10 @@ final class JavaClientSessionsTest {
             String both = first.address() + "," + second.address();
             try (StockClient client = StockClient.connect(both, 20_000)) {
                 long id = client.zk().getSessionId();
-                String path = createEphemeral(client.zk(), "e");
+                String path = createEphemeral(client, "e");
                 first.disconnect();
                 second.heal();
-                Eventually.holds("disconnected", () -> client.events().states().contains(KeeperState.Disconnected));
+                client.awaitEvent(KeeperState.Disconnected);
                 client.awaitConnected();
                 assertThat(client.zk().getSessionId()).isEqualTo(id);
                 assertThat(client.zk().exists(path, false).getEphemeralOwner()).isEqualTo(id);
@@ -180,11 +179,11 @@ final class JavaClientSessionsTest {
     void aClientThatReconnectsTooLateFindsItsSessionExpired() throws Exception {
         try (TcpProxy proxy = TcpProxy.to(ensemble.member(2).clientPort())) {
             try (StockClient client = StockClient.connect(proxy.address(), SHORT_MILLIS)) {
-                String path = createEphemeral(client.zk(), "e");
+                String path = createEphemeral(client, "e");
                 proxy.disconnect();
                 awaitGone(path);
                 proxy.heal();
-                Eventually.holds("told", () -> client.events().states().contains(KeeperState.Expired));
+                client.awaitEvent(KeeperState.Expired);
             }
         }
     }

@@ -16,7 +16,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.Watcher.WatcherType;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,8 +41,8 @@ final class JavaClientWatchesTest {
 
     @BeforeEach
     void takeASubtree() throws Exception {
-        root = actor.zk().create("/watches-", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
-        Eventually.holds("seen by the other", () -> zk.exists(root, false) != null);
+        root = actor.create("/watches-", CreateMode.PERSISTENT_SEQUENTIAL);
+        Eventually.holds("both servers have the root", () -> zk.exists(root, false) != null);
     }
 
     @AfterEach
@@ -53,7 +52,13 @@ final class JavaClientWatchesTest {
     }
 
     private void create(String path) throws Exception {
-        actor.zk().create(root + path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        actor.create(root + path);
+    }
+
+    /// Returns when the watching client's server has the znode.
+    private void createAndAwait(String path) throws Exception {
+        create(path);
+        Eventually.holds("both servers have " + path, () -> zk.exists(root + path, false) != null);
     }
 
     private void set(String path) throws Exception {
@@ -69,7 +74,7 @@ final class JavaClientWatchesTest {
         var last = new Events();
         String end = root + "-end";
         zk.exists(end, last);
-        actor.zk().create(end, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        actor.create(end);
         Eventually.holds("the last event", () -> !last.ofZnodes().isEmpty());
         actor.zk().delete(end, -1);
         assertThat(seen.ofZnodes())
@@ -94,8 +99,7 @@ final class JavaClientWatchesTest {
 
     @Test
     void dataWatchesAreOfOneShot() throws Exception {
-        create("/a");
-        Eventually.holds("there", () -> zk.exists(root + "/a", false) != null);
+        createAndAwait("/a");
         zk.getData(root + "/a", events, null);
         set("/a");
         set("/a");
@@ -105,8 +109,7 @@ final class JavaClientWatchesTest {
 
     @Test
     void childWatchesSeeTheListChangeButNoData() throws Exception {
-        create("/a");
-        Eventually.holds("there", () -> zk.exists(root + "/a", false) != null);
+        createAndAwait("/a");
         zk.getChildren(root, events);
         set("/a");
         create("/b");
@@ -116,8 +119,7 @@ final class JavaClientWatchesTest {
 
     @Test
     void oneEventForTwoWatchesOfOneSessionOnOnePath() throws Exception {
-        create("/a");
-        Eventually.holds("there", () -> zk.exists(root + "/a", false) != null);
+        createAndAwait("/a");
         zk.getData(root + "/a", events, null);
         zk.getChildren(root + "/a", events);
         delete("/a");
@@ -126,8 +128,7 @@ final class JavaClientWatchesTest {
 
     @Test
     void anEventComesBeforeTheAnswerThatShowsTheChange() throws Exception {
-        create("/a");
-        Eventually.holds("there", () -> zk.exists(root + "/a", false) != null);
+        createAndAwait("/a");
         zk.getData(root + "/a", events, null);
         set("/a");
         Eventually.holds("the change is visible", () -> lengthInOrder("/a") == 1);
@@ -185,8 +186,7 @@ final class JavaClientWatchesTest {
 
     @Test
     void removedWatchesAreSilentAndUnknownOnesAreRefused() throws Exception {
-        create("/a");
-        Eventually.holds("there", () -> zk.exists(root + "/a", false) != null);
+        createAndAwait("/a");
         var data = new Events();
         var children = new Events();
         var persistent = new Events();
@@ -206,8 +206,7 @@ final class JavaClientWatchesTest {
 
     @Test
     void allWatchesOfAPathAreRemovedAtOnce() throws Exception {
-        create("/a");
-        Eventually.holds("there", () -> zk.exists(root + "/a", false) != null);
+        createAndAwait("/a");
         zk.getData(root + "/a", events, null);
         zk.getChildren(root + "/a", events);
         zk.removeAllWatches(root + "/a", WatcherType.Any, false);
@@ -241,7 +240,7 @@ final class JavaClientWatchesTest {
                 client.zk().addWatch(root + "/quiet", persistent, AddWatchMode.PERSISTENT);
                 client.zk().addWatch(root + "/children", recursive, AddWatchMode.PERSISTENT_RECURSIVE);
                 first.disconnect();
-                Eventually.holds("cut off", () -> client.events().states().contains(KeeperState.Disconnected));
+                client.awaitEvent(KeeperState.Disconnected);
                 set("/data");
                 create("/exists");
                 create("/children/missed");
@@ -250,7 +249,7 @@ final class JavaClientWatchesTest {
                 second.heal();
                 client.awaitConnected();
                 Eventually.holds(
-                        "told",
+                        "the missed events arrive",
                         () -> !data.ofZnodes().isEmpty()
                                 && !exists.ofZnodes().isEmpty()
                                 && !children.ofZnodes().isEmpty());
@@ -261,7 +260,7 @@ final class JavaClientWatchesTest {
                 set("/quiet");
                 create("/children/heard");
                 Eventually.holds(
-                        "the others work at the new server",
+                        "the other watches fire at the new server",
                         () -> !quiet.ofZnodes().isEmpty()
                                 && !persistent.ofZnodes().isEmpty()
                                 && recursive.ofZnodes().size() >= 4);

@@ -1,5 +1,6 @@
 package io.quorate.acceptance;
 
+import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -64,13 +65,6 @@ final class JavaClientZnodesTest {
         reader.zk().sync(root, (rc, _, _) -> synced.complete(rc), null);
         assertThat(synced.get(30, TimeUnit.SECONDS)).isZero();
         return reader.zk();
-    }
-
-    private static void assertFails(Code code, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
-        assertThatThrownBy(call)
-                .isInstanceOfSatisfying(
-                        KeeperException.class,
-                        failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
     @Test

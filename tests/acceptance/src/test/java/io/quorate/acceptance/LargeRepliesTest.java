@@ -2,7 +2,6 @@ package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.RawSession.Body;
@@ -17,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.MultiHeader;
@@ -26,9 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// A small request can ask for many large values. A server with a heap of 192 MB survives that, also from many
 /// clients at once.
 final class LargeRepliesTest {
-    private static final int CREATE = 1;
-    private static final int GET_DATA = 4;
-    private static final int MULTI_READ = 22;
     private static final int VALUE_BYTES = 100_000;
     private static final int SESSION_MILLIS = 60_000;
 
@@ -38,7 +35,7 @@ final class LargeRepliesTest {
     private static Body reads(int count) {
         return out -> {
             for (int i = 0; i < count; i++) {
-                new MultiHeader(GET_DATA, false, -1).serialize(out, "");
+                new MultiHeader(OpCode.getData, false, -1).serialize(out, "");
                 out.writeString("/large", "");
                 out.writeBool(false, "");
             }
@@ -49,7 +46,7 @@ final class LargeRepliesTest {
     /// Returns the number of values in the reply that have the expected length.
     private static int values(Member member, int asked) throws Exception {
         try (RawSession session = new RawSession(member, SESSION_MILLIS)) {
-            Reply answer = session.ask(MULTI_READ, reads(asked));
+            Reply answer = session.ask(OpCode.multiRead, reads(asked));
             assertThat(answer.error()).isZero();
             int count = 0;
             MultiHeader header = new MultiHeader();
@@ -65,17 +62,14 @@ final class LargeRepliesTest {
 
     @Test
     void aReplyLargerThanTheHeapIsRejectedAndOthersAreServed() throws Exception {
-        Member member = testbed.ensemble(List.of(Flavor.underTest()), Map.of())
-                .asProcesses()
-                .start()
-                .member(1);
+        Member member = testbed.ensemble(1, Map.of()).asProcesses().start().member(1);
         try (RawSession session = new RawSession(member, SESSION_MILLIS);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             Body large = out ->
                     new CreateRequest("/large", new byte[VALUE_BYTES], Ids.OPEN_ACL_UNSAFE, 0).serialize(out, "");
-            assertThat(session.ask(CREATE, large).error()).isZero();
+            assertThat(session.ask(OpCode.create, large).error()).isZero();
 
-            assertThat(session.ask(MULTI_READ, reads(6000)).error()).isEqualTo(Code.BADARGUMENTS.intValue());
+            assertThat(session.ask(OpCode.multiRead, reads(6000)).error()).isEqualTo(Code.BADARGUMENTS.intValue());
 
             Callable<Integer> client = () -> values(member, 300);
             List<Future<Integer>> served = new ArrayList<>();

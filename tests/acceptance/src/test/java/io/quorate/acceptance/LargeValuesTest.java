@@ -3,15 +3,11 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,11 +33,11 @@ final class LargeValuesTest {
     }
 
     private void writeAndRestart(int servers, String heapMib, int writes, int bytes) throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(servers, Flavor.underTest()), Map.of());
+        Ensemble ensemble = testbed.ensemble(servers, Map.of());
         ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", heapMib));
         ensemble.start();
         try (StockClient client = StockClient.connect(ensemble)) {
-            client.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create("/large");
             for (int i = 0; i < writes; i++) {
                 client.zk().setData("/large", new byte[bytes], i);
             }

@@ -1,7 +1,5 @@
 package io.quorate.acceptance;
 
-import static io.quorate.acceptance.harness.Flavor.APACHE;
-import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +12,6 @@ import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
@@ -25,6 +22,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Local sessions at leaders and followers, in pure and in mixed ensembles.
 final class LocalSessionsTest {
@@ -36,30 +35,22 @@ final class LocalSessionsTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    private static String create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
-        return zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
-    }
-
     private static Op creation(String path, CreateMode mode) {
         return Op.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
     }
 
     private static long count(Member member, String what) throws IOException {
-        return member.ask("mntr")
-                .lines()
-                .filter(line -> line.startsWith("zk_" + what + "_sessions\t"))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf('\t') + 1)))
-                .findFirst()
-                .orElseThrow();
+        return member.metric("zk_" + what + "_sessions");
     }
 
     private Ensemble ours(Map<String, String> settings) {
-        return testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), settings)
-                .start();
+        return testbed.ensemble(3, settings).start();
     }
 
-    private Ensemble mixed(List<Flavor> flavors, int leader, Map<String, String> settings) {
-        return testbed.ensemble(flavors, settings).startLedBy(leader);
+    /// Server 2 leads, and the others have the other flavor.
+    private Ensemble mixed(Flavor leader, Map<String, String> settings) {
+        return testbed.ensemble(List.of(leader.other(), leader, leader.other()), settings)
+                .startLedBy(2);
     }
 
     @Test
@@ -76,17 +67,17 @@ final class LocalSessionsTest {
     private static void ownsNothing(Member member) throws Exception {
         try (StockClient client = StockClient.connect(member)) {
             assertThat(count(member, "local")).isOne();
-            String path = create(client.zk(), "/of-" + member.id(), CreateMode.PERSISTENT);
-            assertThatThrownBy(() -> create(client.zk(), path + "/e", CreateMode.EPHEMERAL))
+            String path = client.create("/of-" + member.id());
+            assertThatThrownBy(() -> client.create(path + "/e", CreateMode.EPHEMERAL))
                     .isInstanceOf(KeeperException.EphemeralOnLocalSessionException.class);
-            assertThatThrownBy(() -> create(client.zk(), path + "/e", CreateMode.EPHEMERAL_SEQUENTIAL))
+            assertThatThrownBy(() -> client.create(path + "/e", CreateMode.EPHEMERAL_SEQUENTIAL))
                     .isInstanceOf(KeeperException.EphemeralOnLocalSessionException.class);
             assertThatThrownBy(() -> client.zk()
                             .multi(List.of(
                                     creation(path + "/a", CreateMode.PERSISTENT),
                                     creation(path + "/e", CreateMode.EPHEMERAL))))
                     .isInstanceOf(KeeperException.class);
-            create(client.zk(), path + "/container", CreateMode.CONTAINER);
+            client.create(path + "/container", CreateMode.CONTAINER);
             assertThat(client.zk().getChildren(path, true)).containsExactly("container");
             client.zk().setData(path, new byte[] {1}, 0);
             client.zk().delete(path + "/container", -1);
@@ -102,13 +93,9 @@ final class LocalSessionsTest {
         Member follower = ensemble.followers().getFirst();
         try (StockClient client = StockClient.connect(follower);
                 StockClient other = StockClient.connect(ensemble.leader())) {
-            String path = create(client.zk(), "/survives", CreateMode.EPHEMERAL);
+            String path = client.create("/survives", CreateMode.EPHEMERAL);
             follower.kill();
-            try (StockClient moved = StockClient.attach(
-                    ensemble.leader().address(),
-                    StockClient.SESSION_TIMEOUT_MILLIS,
-                    client.zk().getSessionId(),
-                    client.zk().getSessionPasswd())) {
+            try (StockClient moved = client.attachAt(ensemble.leader())) {
                 moved.awaitConnected();
                 assertThat(moved.zk().exists(path, false)).isNotNull();
             }
@@ -122,10 +109,10 @@ final class LocalSessionsTest {
                 String path = "/upgraded-%d-%d".formatted(member.id(), position);
                 try (StockClient client = StockClient.connect(member)) {
                     ZooKeeper zk = client.zk();
-                    create(zk, path, CreateMode.PERSISTENT);
+                    client.create(path);
                     long before = count(member, "global");
                     if (position < 0) {
-                        create(zk, path + "/e", CreateMode.EPHEMERAL);
+                        client.create(path + "/e", CreateMode.EPHEMERAL);
                     } else {
                         List<Op> parts = new ArrayList<>();
                         for (int i = 0; i < 3; i++) {
@@ -140,12 +127,13 @@ final class LocalSessionsTest {
                     assertThat(count(member, "global")).isEqualTo(before + 1);
                 }
                 try (StockClient other = StockClient.connect(ensemble.member(1))) {
-                    Eventually.holds("gone", () -> other.zk().exists(path + "/e", false) == null);
+                    Eventually.holds(
+                            "the ephemeral znode is deleted", () -> other.zk().exists(path + "/e", false) == null);
                 }
             }
         }
         for (Member member : ensemble.members()) {
-            Eventually.holds("none is left", () -> count(member, "global") == 0);
+            Eventually.holds("no global session is left", () -> count(member, "global") == 0);
         }
     }
 
@@ -158,7 +146,7 @@ final class LocalSessionsTest {
                 silent.ping();
                 long id = pinging.zk().getSessionId();
                 assertThat(count(member, "local")).isEqualTo(2);
-                Eventually.holds("the silent one is over", () -> count(member, "local") == 1);
+                Eventually.holds("the idle session expires", () -> count(member, "local") == 1);
                 assertThat(pinging.zk().exists("/", false)).isNotNull();
                 assertThat(pinging.zk().getSessionId()).isEqualTo(id);
             }
@@ -172,13 +160,12 @@ final class LocalSessionsTest {
         for (Member home : List.of(follower, ensemble.leader())) {
             try (StockClient client = StockClient.connect(home)) {
                 for (Member elsewhere : ensemble.members()) {
-                    try (StockClient moved = attached(client, elsewhere)) {
+                    try (StockClient moved = client.attachAt(elsewhere)) {
                         if (elsewhere == home) {
                             moved.awaitConnected();
                             assertThat(moved.zk().exists("/", false)).isNotNull();
                         } else {
-                            Eventually.holds(
-                                    "over", () -> moved.events().states().contains(KeeperState.Expired));
+                            moved.awaitEvent(KeeperState.Expired);
                         }
                     }
                 }
@@ -187,41 +174,21 @@ final class LocalSessionsTest {
         try (StockClient client = StockClient.connect(follower)) {
             follower.kill();
             follower.start();
-            Eventually.holds("over", () -> client.events().states().contains(KeeperState.Expired));
+            client.awaitEvent(KeeperState.Expired);
         }
     }
 
-    private static StockClient attached(StockClient client, Member member) {
-        return StockClient.attach(
-                member.address(),
-                StockClient.SESSION_TIMEOUT_MILLIS,
-                client.zk().getSessionId(),
-                client.zk().getSessionPasswd());
-    }
-
-    @Test
-    void ephemeralsAreRefusedAlikeWhereApacheLeads() throws Exception {
-        Ensemble ensemble = mixed(List.of(QUORATE, APACHE, QUORATE), 2, LOCAL);
-        for (Member member : ensemble.members()) {
+    @ParameterizedTest
+    @EnumSource(names = {"QUORATE", "APACHE"})
+    void ephemeralsAreRefusedAlikeInMixedEnsembles(Flavor leader) throws Exception {
+        for (Member member : mixed(leader, LOCAL).members()) {
             ownsNothing(member);
         }
     }
 
-    @Test
-    void ephemeralsAreRefusedAlikeWhereApacheFollows() throws Exception {
-        Ensemble ensemble = mixed(List.of(APACHE, QUORATE, APACHE), 2, LOCAL);
-        for (Member member : ensemble.members()) {
-            ownsNothing(member);
-        }
-    }
-
-    @Test
-    void sessionsAreUpgradedWhereApacheLeads() throws Exception {
-        upgrades(mixed(List.of(QUORATE, APACHE, QUORATE), 2, UPGRADABLE));
-    }
-
-    @Test
-    void sessionsAreUpgradedWhereApacheFollows() throws Exception {
-        upgrades(mixed(List.of(APACHE, QUORATE, APACHE), 2, UPGRADABLE));
+    @ParameterizedTest
+    @EnumSource(names = {"QUORATE", "APACHE"})
+    void sessionsAreUpgradedInMixedEnsembles(Flavor leader) throws Exception {
+        upgrades(mixed(leader, UPGRADABLE));
     }
 }

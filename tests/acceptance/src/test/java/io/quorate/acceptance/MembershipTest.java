@@ -19,15 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs.Ids;
-import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Servers join and leave a running ensemble, with Quorate only and mixed with ZooKeeper in every role.
 final class MembershipTest {
@@ -37,22 +35,10 @@ final class MembershipTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    @Test
-    void growsFromOneToFiveAndShrinksToThree() throws Exception {
-        growAndShrink(Collections.nCopies(5, QUORATE));
-    }
-
-    @Test
-    void aMixedEnsembleGrowsAndShrinks() throws Exception {
-        growAndShrink(List.of(QUORATE, APACHE, QUORATE, APACHE, QUORATE));
-    }
-
-    @Test
-    void joinsAnEnsembleThatApacheHasBegun() throws Exception {
-        growAndShrink(List.of(APACHE, QUORATE, APACHE, QUORATE, APACHE));
-    }
-
-    private void growAndShrink(List<Flavor> flavors) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"QUORATE, QUORATE", "QUORATE, APACHE", "APACHE, QUORATE"})
+    void growsFromOneToFiveAndShrinksToThree(Flavor odd, Flavor even) throws Exception {
+        List<Flavor> flavors = List.of(odd, even, odd, even, odd);
         Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 1, Set.of()), RECONFIGURABLE);
         ensemble.member(1).start();
         ensemble.awaitServing();
@@ -65,14 +51,10 @@ final class MembershipTest {
                 workload.awaitProgress();
             }
             write(ensemble.member(5), "/joined");
-            awaitOnAllServers(ensemble, "/joined");
+            Agreement.awaitOnAllServers(ensemble, "/joined");
             // Removes server 1, which has been the leader so far.
             reconfigure(ensemble.member(3), null, "1,2");
-            Eventually.holds(
-                    "one of the others leads",
-                    () -> ensemble.running().stream()
-                            .anyMatch(member ->
-                                    member.id() >= 3 && member.mode().equals(java.util.Optional.of(Mode.LEADER))));
+            Ensemble.leaderAmong(ensemble.members().subList(2, 5));
             ensemble.member(1).stop();
             ensemble.member(2).stop();
             ensemble.awaitServing();
@@ -103,25 +85,13 @@ final class MembershipTest {
                     .contains("server.3=", "server.4=", "server.5=")
                     .doesNotContain("server.1=", "server.2=");
         }
-        awaitOnAllServers(ensemble, "/joined");
+        Agreement.awaitOnAllServers(ensemble, "/joined");
     }
 
-    @Test
-    void observersJoinAndArePromotedAndDemoted() throws Exception {
-        promoteAndDemote(List.of(QUORATE, QUORATE, QUORATE, QUORATE));
-    }
-
-    @Test
-    void anApacheServerObservesALeaderOfOursAndIsPromoted() throws Exception {
-        promoteAndDemote(List.of(QUORATE, QUORATE, QUORATE, APACHE));
-    }
-
-    @Test
-    void oneOfOursObservesAnApacheLeaderAndIsPromoted() throws Exception {
-        promoteAndDemote(List.of(APACHE, APACHE, APACHE, QUORATE));
-    }
-
-    private void promoteAndDemote(List<Flavor> flavors) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"QUORATE, QUORATE", "QUORATE, APACHE", "APACHE, QUORATE"})
+    void anObserverJoinsAndIsPromotedAndDemoted(Flavor voter, Flavor observer) throws Exception {
+        List<Flavor> flavors = List.of(voter, voter, voter, observer);
         Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 3, Set.of(4)), RECONFIGURABLE);
         IntStream.rangeClosed(1, 3).forEach(id -> ensemble.member(id).start());
         ensemble.awaitServing();
@@ -129,18 +99,18 @@ final class MembershipTest {
         fourth.start();
         Mode _ = fourth.awaitServing();
         reconfigure(ensemble.member(1), fourth.specification("observer"), null);
-        awaitMode(fourth, Mode.OBSERVER);
+        fourth.awaitMode(Mode.OBSERVER);
         Eventually.passes("a write at the observer", () -> write(fourth, "/at-an-observer"));
-        awaitOnAllServers(ensemble, "/at-an-observer");
+        Agreement.awaitOnAllServers(ensemble, "/at-an-observer");
         reconfigure(ensemble.member(2), fourth.specification("participant"), null);
-        awaitMode(fourth, Mode.FOLLOWER);
+        fourth.awaitMode(Mode.FOLLOWER);
         ensemble.member(1).stop();
-        Eventually.passes("with three of four", () -> write(fourth, "/with-three-of-four"));
+        Eventually.passes("a write with three of four voters", () -> write(fourth, "/with-three-of-four"));
         ensemble.member(1).start();
         ensemble.awaitServing();
         reconfigure(ensemble.member(1), fourth.specification("observer"), null);
-        awaitMode(fourth, Mode.OBSERVER);
-        awaitOnAllServers(ensemble, "/with-three-of-four");
+        fourth.awaitMode(Mode.OBSERVER);
+        Agreement.awaitOnAllServers(ensemble, "/with-three-of-four");
     }
 
     @Test
@@ -150,12 +120,12 @@ final class MembershipTest {
                 List.of(APACHE, APACHE, QUORATE, QUORATE, APACHE))) {
             try (Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 5, Set.of(4, 5)), Map.of())) {
                 ensemble.start();
-                awaitMode(ensemble.member(4), Mode.OBSERVER);
-                awaitMode(ensemble.member(5), Mode.OBSERVER);
+                ensemble.member(4).awaitMode(Mode.OBSERVER);
+                ensemble.member(5).awaitMode(Mode.OBSERVER);
                 for (Member member : ensemble.members()) {
                     write(member, "/at-" + member.id());
                 }
-                awaitOnAllServers(ensemble, "/at-5");
+                Agreement.awaitOnAllServers(ensemble, "/at-5");
                 ensemble.member(1).stop();
                 ensemble.member(2).stop();
                 Eventually.holds(
@@ -164,7 +134,7 @@ final class MembershipTest {
                                 .allMatch(member -> member.mode().isEmpty()));
                 ensemble.member(2).start();
                 ensemble.awaitServing();
-                awaitOnAllServers(ensemble, "/at-5");
+                Agreement.awaitOnAllServers(ensemble, "/at-5");
             }
         }
     }
@@ -179,9 +149,10 @@ final class MembershipTest {
         ensemble.member(4).stop();
         ensemble.member(3).stop();
         ensemble.awaitServing();
-        Eventually.passes("two of three", () -> write(ensemble.member(1), "/two-of-three"));
+        Eventually.passes("a write with two of three voters", () -> write(ensemble.member(1), "/two-of-three"));
         ensemble.member(2).stop();
-        Eventually.holds("one is not enough", () -> ensemble.member(1).mode().isEmpty());
+        Eventually.holds(
+                "the last server stops serving", () -> ensemble.member(1).mode().isEmpty());
     }
 
     @Test
@@ -231,60 +202,28 @@ final class MembershipTest {
             @Nullable String members,
             long version)
             throws Exception {
-        ZooKeeperAdmin admin = admin(ensemble.member(1));
-        try {
+        try (StockClient client = StockClient.connect(ensemble.member(1))) {
             assertThatExceptionOfType(with)
                     .as("%s: %s, %s, %s", ensemble.member(1).flavor(), joining, leaving, members)
-                    .isThrownBy(() -> admin.reconfigure(joining, leaving, members, version, new Stat()));
-        } finally {
-            admin.close();
+                    .isThrownBy(() -> client.admin().reconfigure(joining, leaving, members, version, new Stat()));
         }
-    }
-
-    private static ZooKeeperAdmin admin(Member at) throws Exception {
-        ZooKeeperAdmin admin = new ZooKeeperAdmin(at.address(), 30_000, _ -> {});
-        Eventually.holds("connected to " + at, () -> admin.getState() == ZooKeeper.States.CONNECTED);
-        return admin;
     }
 
     /// A reconfiguration can close the connection, for example when the leader hands over, so it is retried.
     private static void reconfigure(Member at, @Nullable String joining, @Nullable String leaving) throws Exception {
         Eventually.passes("reconfigured: " + joining + ", " + leaving, () -> {
-            ZooKeeperAdmin admin = admin(at);
-            try {
-                byte[] config = admin.reconfigure(joining, leaving, null, -1, new Stat());
+            try (StockClient client = StockClient.connect(at)) {
+                byte[] config = client.admin().reconfigure(joining, leaving, null, -1, new Stat());
                 assertThat(new String(config, UTF_8)).contains("version=");
-            } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException e) {
-                throw new AssertionError(e);
-            } finally {
-                admin.close();
             }
         });
     }
 
-    private static void awaitMode(Member member, Mode mode) {
-        Eventually.holds(member + " is " + mode, () -> member.mode().equals(java.util.Optional.of(mode)));
-    }
-
     private static void write(Member at, String path) throws Exception {
-        try (StockClient client = StockClient.connect(at.address(), 30_000)) {
-            client.awaitConnected();
-            try {
-                String _ = client.zk().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            } catch (KeeperException.NodeExistsException e) {
-                // An earlier attempt went through after all.
-            }
-        }
-    }
-
-    private static void awaitOnAllServers(Ensemble ensemble, String path) {
-        for (Member member : ensemble.running()) {
-            Eventually.passes(member + " has " + path, () -> {
-                try (StockClient client = StockClient.connect(member.address(), 30_000)) {
-                    client.awaitConnected();
-                    assertThat(client.zk().exists(path, false)).isNotNull();
-                }
-            });
+        try {
+            StockClient.createThrough(at, path);
+        } catch (KeeperException.NodeExistsException e) {
+            // An earlier attempt went through after all.
         }
     }
 }

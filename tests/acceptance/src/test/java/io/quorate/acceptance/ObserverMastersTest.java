@@ -1,7 +1,5 @@
 package io.quorate.acceptance;
 
-import static io.quorate.acceptance.harness.Flavor.APACHE;
-import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,40 +14,23 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Observers that connect to followers (observer masters), with Quorate and ZooKeeper in either role.
 final class ObserverMastersTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    @Test
-    void oursFollowFollowersOfOurs() throws Exception {
-        observe(QUORATE, QUORATE);
-    }
-
-    @Test
-    void apachesFollowFollowersOfOurs() throws Exception {
-        observe(QUORATE, APACHE);
-    }
-
-    @Test
-    void oursFollowFollowersOfApaches() throws Exception {
-        observe(APACHE, QUORATE);
-    }
-
     /// Servers 4 and 5 observe.
-    private void observe(Flavor voters, Flavor observers) throws Exception {
-        List<Flavor> flavors = IntStream.rangeClosed(1, 5)
-                .mapToObj(id -> id <= 3 ? voters : observers)
-                .toList();
+    @ParameterizedTest
+    @CsvSource({"QUORATE, QUORATE", "QUORATE, APACHE", "APACHE, QUORATE"})
+    void observersFollowFollowers(Flavor voters, Flavor observers) throws Exception {
+        List<Flavor> flavors = List.of(voters, voters, voters, observers, observers);
         Ensemble ensemble = testbed.ensemble(
                 new Ensemble.Plan(flavors, 5, Set.of(4, 5)),
                 Map.of(
@@ -61,11 +42,11 @@ final class ObserverMastersTest {
         Member observer = ensemble.member(4);
         Member master = masterOf(ensemble, observer);
         assertThat(master).isNotEqualTo(ensemble.leader());
-        assertThat(number(master, "zk_synced_observers")).isPositive();
+        assertThat(master.metric("zk_synced_observers")).isPositive();
 
         try (StockClient client = StockClient.connect(ensemble.members().subList(3, 5));
                 StockClient writer = StockClient.connect(ensemble.leader())) {
-            create(client.zk(), "/alive", CreateMode.EPHEMERAL);
+            client.create("/alive", CreateMode.EPHEMERAL);
             showsWhatWasWritten(client, writer, "/first");
 
             master.kill();
@@ -88,7 +69,7 @@ final class ObserverMastersTest {
     /// A read after a sync at an observer shows what was written elsewhere before.
     private static void showsWhatWasWritten(StockClient observer, StockClient elsewhere, String path) throws Exception {
         if (elsewhere.zk().exists(path, false) == null) {
-            create(elsewhere.zk(), path, CreateMode.PERSISTENT);
+            elsewhere.create(path);
         }
         observer.zk().sync("/");
         assertThat(observer.zk().exists(path, false)).isNotNull();
@@ -97,34 +78,18 @@ final class ObserverMastersTest {
     /// The remaining observer learns of the reconfiguration from its master.
     private static void leave(Member leaving, Member staying) throws Exception {
         leaving.stop();
-        var admin = new ZooKeeperAdmin(staying.address(), StockClient.SESSION_TIMEOUT_MILLIS, _ -> {});
-        try {
-            Eventually.holds("connected to " + staying, () -> admin.getState() == ZooKeeper.States.CONNECTED);
+        try (StockClient client = StockClient.connect(staying)) {
+            ZooKeeperAdmin admin = client.admin();
             byte[] _ = admin.reconfigure(null, Integer.toString(leaving.id()), null, -1, new Stat());
             admin.sync("/zookeeper/config");
             assertThat(new String(admin.getConfig(false, null), UTF_8))
                     .contains("server." + staying.id() + "=")
                     .doesNotContain("server." + leaving.id() + "=");
-        } finally {
-            admin.close();
         }
         assertThat(staying.ask("conf")).doesNotContain("server." + leaving.id() + "=");
     }
 
     private static Member masterOf(Ensemble ensemble, Member observer) throws IOException {
-        return ensemble.member(number(observer, "zk_observer_master_id"));
-    }
-
-    private static int number(Member member, String key) throws IOException {
-        return member.ask("mntr")
-                .lines()
-                .filter(line -> line.startsWith(key + "\t"))
-                .mapToInt(line -> (int) Double.parseDouble(line.substring(line.indexOf('\t') + 1)))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(member + " does not say " + key));
-    }
-
-    private static void create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
-        String _ = zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
+        return ensemble.member((int) observer.metric("zk_observer_master_id"));
     }
 }

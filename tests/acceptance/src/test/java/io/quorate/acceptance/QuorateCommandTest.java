@@ -27,10 +27,6 @@ final class QuorateCommandTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    private static Command quorate(String... arguments) {
-        return Archive.script("quorate", (Object[]) arguments);
-    }
-
     /// `up` derives all its ports from the first one.
     private static int freePorts(int servers) {
         return Ports.reserve(IntStream.range(0, servers)
@@ -46,10 +42,8 @@ final class QuorateCommandTest {
     }
 
     private Process up(int port, String... arguments) throws Exception {
-        var all = Stream.concat(
-                        Stream.of("up", "--data", data(), "--port", Integer.toString(port)), Stream.of(arguments))
-                .toArray(String[]::new);
-        return quorate(all).in(testbed.directory()).startWithLog(log());
+        return testbed.script("quorate", "up", "--data", data(), "--port", port, arguments)
+                .startWithLog(log());
     }
 
     private String data() {
@@ -80,47 +74,37 @@ final class QuorateCommandTest {
         Process up = up(port, "--servers", "3");
         awaitOutput("Clients are served.");
         Eventually.passes("status shows one leader and two followers", () -> {
-            String table = quorate("status", "--server", servers)
-                    .in(testbed.directory())
-                    .run()
-                    .succeeded();
+            String table = testbed.quorate("status", "--server", servers).succeeded();
             assertThat(table.split("LEADING", -1)).hasSize(2);
             assertThat(table.split("FOLLOWING", -1)).hasSize(3);
         });
-        assertThat(quorate("top", "--server", servers, "-n", "2", "-d", "1")
-                        .in(testbed.directory())
-                        .run()
+        assertThat(testbed.quorate("top", "--server", servers, "-n", "2", "-d", "1")
                         .succeeded()
                         .split("requests/s", -1))
                 .hasSize(3);
-        Outcome second = quorate("up", "--data", data()).in(testbed.directory()).run();
+        Outcome second = testbed.quorate("up", "--data", data());
         assertThat(second.exitCode()).isEqualTo(1);
         assertThat(second.err()).contains("is already up");
         assertThat(Files.readString(log())).contains("Console: http://127.0.0.1:" + (port + 5900) + "/console/\n");
         examplesGetTheirLocks(servers);
-        String _ = shell(servers, "create", "/kept", "over-a-restart").succeeded();
+        String _ = testbed.quorate("shell", "--server", servers, "create", "/kept", "over-a-restart")
+                .succeeded();
         stop(up);
-        assertThat(quorate("status", "--server", servers)
-                        .in(testbed.directory())
-                        .run()
-                        .exitCode())
-                .isEqualTo(1);
+        assertThat(testbed.quorate("status", "--server", servers).exitCode()).isEqualTo(1);
 
         Files.delete(log());
         Process again = up(port);
         awaitOutput("Clients are served.");
-        assertThat(shell(servers, "get", "/kept").succeeded()).contains("over-a-restart");
+        assertThat(testbed.quorate("shell", "--server", servers, "get", "/kept").succeeded())
+                .contains("over-a-restart");
         stop(again);
     }
 
     private void examplesGetTheirLocks(String servers) {
-        Path examples = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
-                .resolve("../../../../../examples")
-                .toAbsolutePath()
-                .normalize();
+        Path examples = Archive.CHECKOUT.resolve("examples");
         Command python = Programs.inPython(examples.resolve("lock.py").toString(), servers);
         Command java = Flavor.withTestJvmFlags(Command.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                Archive.JAVA,
                 "-cp",
                 System.getProperty("java.class.path"),
                 examples.resolve("Lock.java").toString(),
@@ -134,7 +118,7 @@ final class QuorateCommandTest {
     /// With `AOTMode=on`, the JVM exits if it cannot use the cache.
     @Test
     void serversUseTheAotCache() throws Exception {
-        Process server = quorate("server", Integer.toString(freePorts(1)), data())
+        Process server = testbed.script("quorate", "server", Integer.toString(freePorts(1)), data())
                 .with("SERVER_JVMFLAGS", "-XX:AOTMode=on")
                 .onTestJdk()
                 .startWithLog(log());
@@ -143,19 +127,11 @@ final class QuorateCommandTest {
         assertThat(server.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
 
-    private Outcome shell(String servers, String... words) {
-        var all = Stream.concat(Stream.of("shell", "--server", servers), Stream.of(words))
-                .toArray(String[]::new);
-        return quorate(all).in(testbed.directory()).run();
-    }
-
     @Test
     void aPortInUseStopsUpBeforeAnythingIsWritten() throws Exception {
         int port = freePorts(3);
         try (var taken = new ServerSocket(port + 1_702, 1, InetAddress.getLoopbackAddress())) {
-            Outcome up = quorate("up", "--data", data(), "--port", Integer.toString(port))
-                    .in(testbed.directory())
-                    .run();
+            Outcome up = testbed.quorate("up", "--data", data(), "--port", port);
             assertThat(up.exitCode()).isEqualTo(1);
             assertThat(up.err()).startsWith("Port " + taken.getLocalPort() + " is in use on 127.0.0.1");
             assertThat(Path.of(data())).doesNotExist();

@@ -1,23 +1,20 @@
 package io.quorate.acceptance;
 
+import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Test;
@@ -44,28 +41,25 @@ final class ReadOnlyModeTest {
                 "6");
     }
 
-    private static String create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
-        return zk.create(path, new byte[] {1}, Ids.OPEN_ACL_UNSAFE, mode);
-    }
-
     private static void awaitState(StockClient client, States state) {
         Eventually.holds("the client is " + state, () -> client.zk().getState() == state);
     }
 
     private static void awaitReadOnly(Member member) {
-        Eventually.holds(member + " lets read", () -> member.ask("isro").equals("ro"));
+        Eventually.holds(
+                member + " serves read-only clients", () -> member.ask("isro").equals("ro"));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void readOnlyClientsAreServedWithoutALeader(boolean localSessions) throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings(localSessions))
-                .start();
+        Ensemble ensemble =
+                testbed.ensemble(3, Flavor.QUORATE, settings(localSessions)).start();
         Member left = ensemble.member(1);
         try (StockClient writer = StockClient.readOnlyAllowed(left.address(), TIMEOUT_MILLIS)) {
             awaitState(writer, States.CONNECTED);
-            create(writer.zk(), "/kept", CreateMode.PERSISTENT);
-            create(writer.zk(), "/mine", CreateMode.EPHEMERAL);
+            writer.create("/kept", new byte[] {1});
+            writer.create("/mine", CreateMode.EPHEMERAL);
             ensemble.member(2).kill();
             ensemble.member(3).kill();
             awaitReadOnly(left);
@@ -74,9 +68,8 @@ final class ReadOnlyModeTest {
             try (StockClient reader = StockClient.readOnlyAllowed(left.address(), TIMEOUT_MILLIS);
                     StockClient demanding = StockClient.readWrite(left.address(), TIMEOUT_MILLIS)) {
                 awaitState(reader, States.CONNECTEDREADONLY);
-                readsAndNothingElse(reader.zk());
-                String _ = Archive.script("zkCli.sh", "-server", left.address(), "-r", "get", "/kept")
-                        .in(testbed.directory())
+                readsAndNothingElse(reader);
+                String _ = testbed.script("zkCli.sh", "-server", left.address(), "-r", "get", "/kept")
                         .run()
                         .succeeded();
                 assertThat(demanding.zk().getState()).isEqualTo(States.CONNECTING);
@@ -86,26 +79,23 @@ final class ReadOnlyModeTest {
 
                 ensemble.member(2).start();
                 awaitState(reader, States.CONNECTED);
-                create(reader.zk(), "/later", CreateMode.EPHEMERAL);
+                reader.create("/later", CreateMode.EPHEMERAL);
                 awaitState(demanding, States.CONNECTED);
                 awaitState(writer, States.CONNECTED);
-                assertThat(writer.zk().exists("/mine", false).getEphemeralOwner())
-                        .isEqualTo(writer.zk().getSessionId());
+                writer.assertOwns("/mine");
                 assertThat(writer.events().states()).doesNotContain(KeeperState.Expired);
             }
         }
     }
 
-    private static void readsAndNothingElse(ZooKeeper zk) throws Exception {
+    private static void readsAndNothingElse(StockClient reader) throws Exception {
+        ZooKeeper zk = reader.zk();
         assertThat(zk.getData("/kept", true, null)).containsExactly(1);
         assertThat(zk.getChildren("/", false)).contains("kept", "mine");
-        assertThatThrownBy(() -> create(zk, "/new", CreateMode.PERSISTENT))
-                .isInstanceOf(KeeperException.NotReadOnlyException.class);
-        assertThatThrownBy(() -> create(zk, "/new", CreateMode.EPHEMERAL))
-                .isInstanceOf(KeeperException.NotReadOnlyException.class);
-        assertThatThrownBy(() -> zk.setData("/kept", new byte[0], -1))
-                .isInstanceOf(KeeperException.NotReadOnlyException.class);
-        assertThatThrownBy(() -> zk.delete("/kept", -1)).isInstanceOf(KeeperException.NotReadOnlyException.class);
+        assertFails(Code.NOTREADONLY, () -> reader.create("/new"));
+        assertFails(Code.NOTREADONLY, () -> reader.create("/new", CreateMode.EPHEMERAL));
+        assertFails(Code.NOTREADONLY, () -> zk.setData("/kept", new byte[0], -1));
+        assertFails(Code.NOTREADONLY, () -> zk.delete("/kept", -1));
     }
 
     @Test
@@ -114,18 +104,17 @@ final class ReadOnlyModeTest {
         quick.put("tickTime", "200");
         Ensemble ensemble = testbed.proxiedEnsemble(3, quick).start();
         Member lonely = ensemble.followers().getFirst();
-        List<Member> others =
-                ensemble.members().stream().filter(member -> member != lonely).toList();
-        ensemble.proxies().partition(List.of(lonely), others);
+        ensemble.proxies().partition(List.of(lonely), ensemble.allExcept(lonely));
         awaitReadOnly(lonely);
         try (StockClient reader = StockClient.readOnlyAllowed(lonely.address(), TIMEOUT_MILLIS)) {
             awaitState(reader, States.CONNECTEDREADONLY);
             reader.zk().updateServerList(ensemble.connectString());
             awaitState(reader, States.CONNECTED);
-            create(reader.zk(), "/there", CreateMode.PERSISTENT);
+            reader.create("/there");
             assertThat(lonely.ask("isro")).isEqualTo("ro");
         }
         ensemble.proxies().heal();
-        Eventually.holds("it is back among the others", () -> lonely.ask("isro").equals("rw"));
+        Eventually.holds(
+                "the server has rejoined the quorum", () -> lonely.ask("isro").equals("rw"));
     }
 }

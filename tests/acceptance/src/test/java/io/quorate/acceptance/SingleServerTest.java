@@ -3,17 +3,15 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Mode;
 import io.quorate.harness.Ports;
+import io.quorate.harness.ServerFiles;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,14 +46,9 @@ final class SingleServerTest {
         assertThat(server.awaitServing()).isEqualTo(Mode.STANDALONE);
         try (StockClient client = StockClient.connect(server)) {
             assertThat(client.zk().getConfig(false, new Stat())).isEmpty();
-        }
-        ZooKeeperAdmin admin = new ZooKeeperAdmin(server.address(), StockClient.SESSION_TIMEOUT_MILLIS, _ -> {});
-        try {
             assertThatExceptionOfType(KeeperException.UnimplementedException.class)
-                    .isThrownBy(
-                            () -> admin.reconfigure(line(server) + ";" + server.clientPort(), null, null, -1, null));
-        } finally {
-            admin.close();
+                    .isThrownBy(() ->
+                            client.admin().reconfigure(line(server) + ";" + server.clientPort(), null, null, -1, null));
         }
     }
 
@@ -73,13 +66,10 @@ final class SingleServerTest {
         server.configure(line);
         server.start();
         assertThat(server.awaitServing()).isEqualTo(Mode.LEADER);
-        ZooKeeperAdmin admin = new ZooKeeperAdmin(server.address(), StockClient.SESSION_TIMEOUT_MILLIS, _ -> {});
-        try {
+        try (StockClient client = StockClient.connect(server)) {
             String moved = line(server) + ":participant;" + server.address();
-            byte[] config = admin.reconfigure(null, null, moved, -1, new Stat());
+            byte[] config = client.admin().reconfigure(null, null, moved, -1, new Stat());
             assertThat(new String(config, StandardCharsets.UTF_8)).contains(moved);
-        } finally {
-            admin.close();
         }
         assertThat(server.awaitServing()).isEqualTo(Mode.LEADER);
         server.stop();
@@ -90,10 +80,10 @@ final class SingleServerTest {
     private Member server(String standaloneEnabled) {
         Map<String, String> settings =
                 Map.of("reconfigEnabled", "true", "skipACL", "yes", "standaloneEnabled", standaloneEnabled);
-        return testbed.ensemble(List.of(Flavor.underTest()), settings).member(1);
+        return testbed.ensemble(1, settings).member(1);
     }
 
     private static String line(Member server) {
-        return "server." + server.id() + "=127.0.0.1:" + Ports.reserve() + ":" + Ports.reserve();
+        return ServerFiles.serverLine(server.id(), "127.0.0.1", Ports.reserve(), Ports.reserve());
     }
 }

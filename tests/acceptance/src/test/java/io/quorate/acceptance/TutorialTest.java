@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -246,8 +245,7 @@ final class TutorialTest {
 
     @Test
     void ofFiveServersStartedInOrderTheThirdLeads() throws Exception {
-        Ensemble ensemble = testbed.ensemble(Collections.nCopies(5, Flavor.QUORATE), Map.of())
-                .asProcesses();
+        Ensemble ensemble = testbed.ensemble(5, Flavor.QUORATE, Map.of()).asProcesses();
         start(ensemble, 1);
         start(ensemble, 2);
         Eventually.stays(
@@ -283,8 +281,6 @@ final class TutorialTest {
     }
 
     private Outcome status(Member member) {
-        return Archive.script("zkServer.sh", "status", member.config())
-                .in(testbed.directory())
-                .run();
+        return testbed.script("zkServer.sh", "status", member.config()).run();
     }
 }

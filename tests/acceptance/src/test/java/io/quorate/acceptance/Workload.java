@@ -15,18 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.jspecify.annotations.Nullable;
 
 /// Clients that write continuously while servers stop and start, and that record which writes were acknowledged.
-public final class Workload implements AutoCloseable {
+public final class Workload implements Application {
     private static final String ROOT = "/workload";
 
     /// The maximum, so that sessions survive every outage.
@@ -63,50 +60,53 @@ public final class Workload implements AutoCloseable {
     /// @param connectString the addresses for the writers, which may include future addresses of servers
     public Workload(String anywhere, String connectString, int count, Pace pace) throws Exception {
         try (StockClient client = StockClient.connect(anywhere, StockClient.SESSION_TIMEOUT_MILLIS)) {
-            String _ = client.zk().create(ROOT, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create(ROOT);
         }
         writers = IntStream.range(0, count)
                 .mapToObj(number -> new Writer(connectString, ROOT + "/writer-" + number, pace))
                 .toList();
-        writers.forEach(writer -> writer.thread.start());
     }
 
     /// Blocks until every client has had some more of its writes acknowledged.
     public void awaitProgress() {
         for (Writer writer : writers) {
-            int goal = writer.acknowledged.get() + PROGRESS;
+            int goal = writer.worker.done() + PROGRESS;
             Eventually.holds(
-                    "progress of " + writer.path, () -> writer.acknowledged.get() >= goal || writer.failure != null);
-            writer.throwIfFailed();
+                    "progress of " + writer.path, () -> writer.worker.done() >= goal || writer.worker.hasFailed());
+            writer.worker.throwIfFailed();
         }
     }
 
-    /// Stops the writes and keeps the sessions.
+    @Override
+    public String name() {
+        return "Java client: writes";
+    }
+
+    @Override
     public void pause() throws InterruptedException {
         for (Writer writer : writers) {
-            writer.stopped = true;
-        }
-        for (Writer writer : writers) {
-            writer.thread.join();
-            writer.throwIfFailed();
+            writer.worker.pause();
         }
     }
 
+    @Override
     public void throwIfFailed() {
-        writers.forEach(Writer::throwIfFailed);
+        writers.forEach(writer -> writer.worker.throwIfFailed());
     }
 
-    /// Asserts that the tree has every acknowledged write, and nothing that no client wrote. Call {@link #pause}
-    /// first.
+    /// Asserts that the tree has every acknowledged write, and nothing that no client wrote.
+    @Override
     public void verify(TreeImage image) {
         writers.forEach(writer -> writer.verify(image));
     }
 
-    public int acknowledged() {
-        return writers.stream().mapToInt(writer -> writer.acknowledged.get()).sum();
+    @Override
+    public int done() {
+        return writers.stream().mapToInt(writer -> writer.worker.done()).sum();
     }
 
     /// The longest time without progress of any client since the previous call.
+    @Override
     public Duration takeLongestStall() {
         return writers.stream()
                 .map(writer -> writer.stalls.takeLongest())
@@ -120,7 +120,7 @@ public final class Workload implements AutoCloseable {
 
     @Override
     public void close() {
-        writers.forEach(writer -> writer.stopped = true);
+        writers.forEach(writer -> writer.worker.close());
         endSessions();
     }
 
@@ -136,13 +136,9 @@ public final class Workload implements AutoCloseable {
     /// applied.
     private static final class Writer {
         private final String path;
-        private final Pace pace;
         private final StockClient client;
-        private final Thread thread;
-        private final AtomicInteger acknowledged = new AtomicInteger();
+        private final Worker worker;
         private final Stalls stalls = new Stalls();
-        private volatile boolean stopped;
-        private volatile @Nullable Throwable failure;
 
         /// Names of sequential znodes, with the number that was written into each.
         private final SortedMap<String, Integer> created = new TreeMap<>();
@@ -150,57 +146,32 @@ public final class Workload implements AutoCloseable {
         /// The numbers of creates whose replies were lost.
         private final Set<Integer> unknown = new HashSet<>();
 
+        private int iteration;
         private int version;
         private int ephemeral = -1;
         private long lastZxid;
 
         Writer(String connectString, String path, Pace pace) {
             this.path = path;
-            this.pace = pace;
             client = StockClient.connect(connectString, pace.sessionMillis);
-            thread = Thread.ofPlatform().name(path).unstarted(this::run);
+            worker = new Worker(path, stalls, pace.pause, this::write);
         }
 
-        private interface Write {
-            void run() throws Exception;
-        }
-
-        private void run() {
-            try {
+        private void write() throws Exception {
+            int number = iteration++;
+            if (number == 0) {
                 retry(() -> create(path, CreateMode.PERSISTENT));
                 retry(() -> create(path + "/counter", CreateMode.PERSISTENT));
-                for (int number = 0; !stopped; number++) {
-                    switch (number % 4) {
-                        case 0 -> replaceEphemeral(number);
-                        case 1 -> count();
-                        default -> createSequential(number);
-                    }
-                    int _ = acknowledged.incrementAndGet();
-                    stalls.recordProgress();
-                    LockSupport.parkNanos(pace.pause.toNanos());
-                }
-            } catch (Throwable e) {
-                failure = e;
+            }
+            switch (number % 4) {
+                case 0 -> replaceEphemeral(number);
+                case 1 -> count();
+                default -> createSequential(number);
             }
         }
 
-        private void throwIfFailed() {
-            Throwable unexpected = failure;
-            if (unexpected != null) {
-                throw new AssertionError(path + " failed", unexpected);
-            }
-        }
-
-        /// Retries an idempotent write after each connection loss.
-        private void retry(Write write) throws Exception {
-            while (true) {
-                try {
-                    write.run();
-                    return;
-                } catch (KeeperException.ConnectionLossException e) {
-                    client.awaitConnected();
-                }
-            }
+        private void retry(Worker.Work write) throws Exception {
+            Worker.retry(client, write);
         }
 
         private ZooKeeper zk() {
@@ -209,7 +180,7 @@ public final class Workload implements AutoCloseable {
 
         private void create(String wanted, CreateMode mode) throws Exception {
             try {
-                String _ = zk().create(wanted, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
+                client.create(wanted, mode);
             } catch (KeeperException.NodeExistsException e) {
                 // Created by the previous attempt.
                 Stat stat = zk().exists(wanted, false);

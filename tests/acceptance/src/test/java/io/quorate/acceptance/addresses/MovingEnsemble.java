@@ -13,6 +13,7 @@ import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
+import io.quorate.harness.Srvr;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -85,8 +86,8 @@ final class MovingEnsemble implements AutoCloseable {
     /// The change may close the connection. Then the configuration shows whether it was committed.
     private void reconfigure(List<ServerSpec> wanted) throws Exception {
         String members = wanted.stream().map(ServerSpec::line).collect(Collectors.joining(","));
-        ZooKeeperAdmin admin = new ZooKeeperAdmin(connectString, SESSION_MILLIS, _ -> {});
-        try {
+        try (StockClient client = StockClient.readWrite(connectString, SESSION_MILLIS)) {
+            ZooKeeperAdmin admin = client.admin();
             Eventually.passes("reconfigured: " + members, () -> {
                 byte[] config = admin.getConfig(false, new Stat());
                 if (!isIn(config, wanted)) {
@@ -94,8 +95,6 @@ final class MovingEnsemble implements AutoCloseable {
                             .isTrue();
                 }
             });
-        } finally {
-            admin.close();
         }
     }
 
@@ -108,7 +107,7 @@ final class MovingEnsemble implements AutoCloseable {
         return Eventually.yields(
                 "one server leads",
                 () -> specs.stream()
-                        .filter(spec -> mode(spec).equals("leader"))
+                        .filter(spec -> mode(spec).equals("LEADER"))
                         .map(ServerSpec::id)
                         .findFirst());
     }
@@ -120,12 +119,12 @@ final class MovingEnsemble implements AutoCloseable {
                 String mode = modes.get(specs.indexOf(spec));
                 assertThat(mode)
                         .as("mode of %s; all: %s", spec.line(), modes)
-                        .isIn(spec.role().equals("observer") ? List.of("observer") : List.of("leader", "follower"));
+                        .isIn(spec.role().equals("observer") ? List.of("OBSERVER") : List.of("LEADER", "FOLLOWER"));
             }
-            assertThat(modes).containsOnlyOnce("leader");
+            assertThat(modes).containsOnlyOnce("LEADER");
         });
         Eventually.passes(
-                "nobody listens where servers were",
+                "the old ports are closed",
                 () -> assertThat(former.stream().filter(MovingEnsemble::isOpen).toList())
                         .isEmpty());
     }
@@ -136,12 +135,7 @@ final class MovingEnsemble implements AutoCloseable {
             if (FourLetterWord.ask(spec.clientPort(), "conf").lines().noneMatch(("serverId=" + spec.id())::equals)) {
                 return "";
             }
-            return FourLetterWord.ask(spec.clientPort(), "srvr")
-                    .lines()
-                    .filter(line -> line.startsWith("Mode: "))
-                    .map(line -> line.substring("Mode: ".length()))
-                    .findFirst()
-                    .orElse("");
+            return Srvr.ask(spec.clientPort()).map(srvr -> srvr.mode().name()).orElse("");
         } catch (IOException _) {
             return "";
         }

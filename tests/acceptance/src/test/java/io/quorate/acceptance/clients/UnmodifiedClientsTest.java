@@ -3,14 +3,12 @@ package io.quorate.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.JavaClient;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +66,7 @@ final class UnmodifiedClientsTest {
 
     @BeforeAll
     static void startServers() {
-        ensemble = STAGE.ensemble(
-                        Collections.nCopies(3, Flavor.underTest()),
-                        Map.of("extendedTypesEnabled", "true", "znode.container.checkIntervalMs", "500"))
+        ensemble = STAGE.ensemble(3, Map.of("extendedTypesEnabled", "true", "znode.container.checkIntervalMs", "500"))
                 .start();
     }
 
@@ -167,7 +163,7 @@ final class UnmodifiedClientsTest {
                 latch.await();
                 client.create().orSetData().creatingParentsIfNeeded().forPath("/curator-cache", new byte[] {1});
                 runner.killServerOf(client.getZookeeperClient().getZooKeeper().getSessionId());
-                Eventually.holds("it leads again", latch::hasLeadership);
+                Eventually.holds("the latch regains leadership", latch::hasLeadership);
                 client.setData().forPath("/curator-cache", new byte[] {2});
                 Eventually.holds(
                         "the cache follows",
@@ -179,7 +175,8 @@ final class UnmodifiedClientsTest {
                         Duration.ofSeconds(3),
                         () -> client.checkExists().forPath("/curator-ttl") != null);
             }
-            Eventually.holds("the znode goes", () -> client.checkExists().forPath("/curator-ttl") == null);
+            Eventually.holds(
+                    "the TTL znode is deleted", () -> client.checkExists().forPath("/curator-ttl") == null);
         }
     }
 }

@@ -7,42 +7,25 @@ import org.jspecify.annotations.Nullable;
 
 /// Intended differences, each with the reason why no application that works with ZooKeeper is affected.
 enum IntendedDifference {
-    NO_LIST_OF_WATCHES(
-            "A list of watches that is null holds none; ZooKeeper fails, with some of the watches set already.",
-            Consequence.STATES_DIFFER),
-
-    ROOT_COUNTED_AS_CHILD(
-            "Asked for all that is below \"\", another name of the root, ZooKeeper counts the root, too.",
-            Consequence.NONE),
-
-    NULL_IN_ACL(
-            "A null for an ACL, or for an id in one, is an invalid ACL; ZooKeeper refuses it, too, as undecodable, and in a"
-                    + " multi with all the rest.",
-            Consequence.STATES_DIFFER),
-
-    OPERATION_OF_SERVERS(
-            "What only servers ask for, and no client library has, is unknown to clients' connections; ZooKeeper would let"
-                    + " clients delete containers, or hangs up.",
-            Consequence.STATES_DIFFER),
-
-    SASL_WITHOUT_LOGIN(
-            "Nobody can log in by SASL, so it fails; ZooKeeper answers without a token, which clients take for a failure as"
-                    + " well.",
-            Consequence.STATES_DIFFER),
-
-    QUOTA_WITHIN_A_MULTI(
-            "A part of a multi may take what a part before it has given back; ZooKeeper refuses it.",
-            Consequence.STATES_DIFFER),
-
-    CHARACTERS_BEYOND_16_BITS(
-            "They come back as they were sent. ZooKeeper writes each half of the pair for itself, which no UTF-8 reader"
-                    + " takes: its clients get question marks.",
-            Consequence.NONE),
-
-    ERROR_WITH_A_BODY(
-            "A multiRead that cannot be read is answered like every other request that cannot; ZooKeeper adds the end of"
-                    + " an empty list, which clients that trust the header would not look for.",
-            Consequence.NONE);
+    /// A null list of watches is empty. ZooKeeper fails, after it has set some of the watches.
+    NO_LIST_OF_WATCHES(Consequence.STATES_DIFFER),
+    /// For the path "", another name of the root, ZooKeeper counts the root among the descendants.
+    ROOT_COUNTED_AS_CHILD(Consequence.NONE),
+    /// A null ACL or id is an invalid ACL. ZooKeeper rejects it, too, but as undecodable, with the whole multi.
+    NULL_IN_ACL(Consequence.STATES_DIFFER),
+    /// Operations that only servers send, and no client library has, are unknown on a client connection. ZooKeeper
+    /// lets clients delete containers, or closes the connection.
+    OPERATION_OF_SERVERS(Consequence.STATES_DIFFER),
+    /// SASL fails if it is not configured. ZooKeeper replies without a token, which clients also treat as a failure.
+    SASL_WITHOUT_LOGIN(Consequence.STATES_DIFFER),
+    /// An operation of a multi may use quota that an earlier one has freed. ZooKeeper rejects it.
+    QUOTA_WITHIN_A_MULTI(Consequence.STATES_DIFFER),
+    /// They are returned as they were sent. ZooKeeper encodes each surrogate separately, which is invalid UTF-8, so
+    /// its clients get question marks.
+    CHARACTERS_BEYOND_16_BITS(Consequence.NONE),
+    /// An undecodable multiRead gets the same reply as any undecodable request. ZooKeeper appends the end of an empty
+    /// list, which clients do not read after an error.
+    ERROR_WITH_A_BODY(Consequence.NONE);
 
     /// The effect on the rest of the script.
     enum Consequence {
@@ -54,16 +37,10 @@ enum IntendedDifference {
 
     private static final String QUOTA_EXCEEDED = "/-125 ";
 
-    private final String reason;
     private final Consequence consequence;
 
-    IntendedDifference(String reason, Consequence consequence) {
-        this.reason = reason;
+    IntendedDifference(Consequence consequence) {
         this.consequence = consequence;
-    }
-
-    String reason() {
-        return reason;
     }
 
     Consequence consequence() {
@@ -101,7 +78,7 @@ enum IntendedDifference {
     private boolean explains(Mismatch where) {
         return switch (this) {
             case ROOT_COUNTED_AS_CHILD ->
-                where.op() == OpCode.GET_ALL_CHILDREN_NUMBER && where.paths().anyMatch(String::isEmpty);
+                where.request().equals(new Request.PathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, ""));
             case NULL_IN_ACL ->
                 where.apache(-5)
                         && (where.quorate(-114)

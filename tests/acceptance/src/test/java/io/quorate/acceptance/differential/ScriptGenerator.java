@@ -44,10 +44,7 @@ final class ScriptGenerator {
         List<Step> steps = new ArrayList<>();
         if (!arguments.oneIn(10)) {
             for (String path : List.of("/d", "/d/a")) {
-                steps.add(new Step.Send(
-                        0,
-                        List.of(Frame.of(
-                                new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0)))));
+                steps.add(ask(0, new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0)));
             }
         }
         if (profile == ServerProfile.EXTENDED) {
@@ -83,22 +80,15 @@ final class ScriptGenerator {
         return switch (random.nextInt(100)) {
             case 0, 1 -> new Step.Disconnect(session);
             case 2, 3 -> new Step.Reconnect(session, arguments.oneOf(List.of(Handshake.values())));
-            case 4, 5 -> reconnectAndWatch(session);
-            case 6 -> arguments.oneIn(8) ? new Step.Expire(session) : close(session);
+            case 4, 5 -> ask(session, requests.setWatches());
+            case 6 ->
+                arguments.oneIn(8) ? new Step.Expire(session) : ask(session, new Request.Bare(OpCode.CLOSE_SESSION));
             case 7 ->
                 arguments.oneIn(3)
                         ? new Step.SendGarbage(session, arguments.oneOf(GARBAGE))
                         : new Step.Disconnect(session);
             default -> ask(session);
         };
-    }
-
-    private Step close(int session) {
-        return new Step.Send(session, List.of(Frame.of(new Request.Bare(OpCode.CLOSE_SESSION))));
-    }
-
-    private Step reconnectAndWatch(int session) {
-        return new Step.Send(session, List.of(Frame.of(requests.setWatches())));
     }
 
     /// These are not corrupted, as that could give an invalid TTL with another mode, or a malformed quota.

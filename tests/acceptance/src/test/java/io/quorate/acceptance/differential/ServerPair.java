@@ -7,11 +7,13 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// A standalone ZooKeeper and a standalone Quorate that run the same script in parallel. Both are reused for the
@@ -34,8 +36,8 @@ final class ServerPair implements AutoCloseable {
 
     Transcripts ask(Script script) throws Exception {
         ready();
-        ServerUnderTest one = java.util.Objects.requireNonNull(apache);
-        ServerUnderTest other = java.util.Objects.requireNonNull(quorate);
+        ServerUnderTest one = Objects.requireNonNull(apache);
+        ServerUnderTest other = Objects.requireNonNull(quorate);
         return both(() -> runOn(script, one), () -> runOn(script, other), Transcripts::new);
     }
 
@@ -76,15 +78,11 @@ final class ServerPair implements AutoCloseable {
         return new ServerUnderTest(member);
     }
 
-    private interface Combiner<T, R> {
-        R of(T one, T other);
-    }
-
-    private <T, R> R both(Callable<T> one, Callable<T> other, Combiner<T, R> joining) throws Exception {
+    private <T, R> R both(Callable<T> one, Callable<T> other, BiFunction<T, T, R> joining) throws Exception {
         Future<T> first = threads.submit(one);
         Future<T> second = threads.submit(other);
         try {
-            return joining.of(first.get(), second.get());
+            return joining.apply(first.get(), second.get());
         } catch (ExecutionException e) {
             throw new AssertionError("one of the servers cannot be asked any more", e);
         }

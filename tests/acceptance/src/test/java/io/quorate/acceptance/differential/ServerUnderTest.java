@@ -2,14 +2,15 @@ package io.quorate.acceptance.differential;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.harness.Eventually;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
+import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ClientCodec.ReplyFrame;
 import io.quorate.protocol.client.ConnectRequest;
@@ -40,11 +41,8 @@ final class ServerUnderTest implements AutoCloseable {
 
     ServerUnderTest(Member member) throws IOException {
         this.member = member;
-        line = new FrameConnection(member.clientPort());
-        JuteWriter out = new JuteWriter();
-        ClientCodec.writeConnectRequest(
-                new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[16], true, false), out);
-        line.send(out);
+        line = new FrameConnection(member.clientPort(), SessionClient.REPLY_TIMEOUT_MILLIS);
+        line.send(new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[16], true, false));
         byte[] _ = received();
         List<ReplyFrame> _ = ask(List.of(new Request.Auth(0, "digest", SUPER_CREDENTIALS)));
         for (String path : RESERVED) {
@@ -69,13 +67,7 @@ final class ServerUnderTest implements AutoCloseable {
     }
 
     void awaitZxidAfter(long before) {
-        Eventually.holds("a session has expired at " + member, () -> {
-            try {
-                return askLastZxid() > before;
-            } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-            }
-        });
+        Eventually.holds("a session has expired at " + member, () -> askLastZxid() > before);
     }
 
     /// Every znode in all its fields, in the order of their paths.
@@ -101,9 +93,7 @@ final class ServerUnderTest implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of("/"));
         for (int i = 0; i < all.size(); i++) {
             String path = all.get(i);
-            ReplyFrame answer = ask(List.of(new Request.Watchable(OpCode.GET_CHILDREN, path, false)))
-                    .getFirst();
-            Response.Names names = (Response.Names) ClientCodec.readResponse(OpCode.GET_CHILDREN, answer.body());
+            var names = (Response.Names) read(new Request.Watchable(OpCode.GET_CHILDREN, path, false));
             names.names().stream()
                     .sorted()
                     .map(name -> path.equals("/") ? "/" + name : path + "/" + name)
@@ -144,33 +134,24 @@ final class ServerUnderTest implements AutoCloseable {
     String reservedVersions() throws IOException {
         StringBuilder reservedVersions = new StringBuilder();
         for (String path : RESERVED) {
-            ReplyFrame answer = ask(List.of(new Request.Watchable(OpCode.EXISTS, path, false)))
-                    .getFirst();
-            Response.StatOnly stat = (Response.StatOnly) ClientCodec.readResponse(OpCode.EXISTS, answer.body());
-            reservedVersions
-                    .append(path)
-                    .append(' ')
-                    .append(stat.stat().version())
-                    .append(' ')
-                    .append(stat.stat().cversion())
-                    .append(' ')
-                    .append(stat.stat().aversion())
-                    .append(", ");
+            Stat stat = ((Response.StatOnly) read(new Request.Watchable(OpCode.EXISTS, path, false))).stat();
+            reservedVersions.append("%s %d %d %d, ".formatted(path, stat.version(), stat.cversion(), stat.aversion()));
         }
         return reservedVersions.toString();
     }
 
     private List<Acl> acl(String path) throws IOException {
-        ReplyFrame answer =
-                ask(List.of(new Request.PathOnly(OpCode.GET_ACL, path))).getFirst();
-        return ((Response.AclAndStat) ClientCodec.readResponse(OpCode.GET_ACL, answer.body())).acl();
+        return ((Response.AclAndStat) read(new Request.PathOnly(OpCode.GET_ACL, path))).acl();
     }
 
     private byte[] data(String path) throws IOException {
-        ReplyFrame answer = ask(List.of(new Request.Watchable(OpCode.GET_DATA, path, false)))
-                .getFirst();
-        byte[] data = ((Response.Data) ClientCodec.readResponse(OpCode.GET_DATA, answer.body())).data();
+        byte[] data = ((Response.Data) read(new Request.Watchable(OpCode.GET_DATA, path, false))).data();
         return data == null ? NOTHING : data;
+    }
+
+    private Response read(Request request) throws IOException {
+        return ClientCodec.readResponse(
+                request.op(), ask(List.of(request)).getFirst().body());
     }
 
     private List<ReplyFrame> ask(List<Request> requests) throws IOException {

@@ -1,9 +1,9 @@
 package io.quorate.acceptance.differential;
 
+import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.JuteReader;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// The client for one session number of a script. It reconnects, and opens a new session when the old one has
 /// ended.
 final class SessionClient implements AutoCloseable {
+    static final int REPLY_TIMEOUT_MILLIS = 5_000;
+
     private static final int ENDS_WITHIN_MILLIS = 500;
     private static final byte[] NO_PASSWORD = new byte[16];
     private static final Frame PING = Frame.of(new Request.Bare(OpCode.PING));
@@ -72,10 +74,8 @@ final class SessionClient implements AutoCloseable {
 
     private void reconnect(ConnectRequest request, List<TranscriptLine> transcript) throws IOException {
         disconnect();
-        FrameConnection fresh = new FrameConnection(port);
-        JuteWriter out = new JuteWriter();
-        ClientCodec.writeConnectRequest(request, out);
-        fresh.send(out);
+        FrameConnection fresh = new FrameConnection(port, REPLY_TIMEOUT_MILLIS);
+        fresh.send(request);
         byte[] frame = fresh.receive();
         if (frame == null) {
             transcript.add(TranscriptLine.of("no handshake"));

@@ -1,28 +1,21 @@
 package io.quorate.acceptance.frames;
 
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /// Builds frames, valid or not.
 final class Bytes {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final DataOutputStream out = new DataOutputStream(bytes);
 
-    /// Writing to memory does not fail.
-    private interface Writing {
-        void to(DataOutputStream out) throws IOException;
+    /// A handshake up to its password.
+    static Bytes handshake(int version, long zxid, int timeout, long session) {
+        return new Bytes().number(version).longNumber(zxid).number(timeout).longNumber(session);
     }
 
-    private Bytes write(Writing writing) {
-        try {
-            writing.to(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return this;
+    /// A valid handshake for a new session.
+    static byte[] newSession(int timeout) {
+        return handshake(0, 0, timeout, 0).zeroPassword().one(0).framed();
     }
 
     /// Begins a request.
@@ -31,19 +24,20 @@ final class Bytes {
     }
 
     Bytes number(int value) {
-        return write(o -> o.writeInt(value));
+        return raw(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
     }
 
     Bytes longNumber(long value) {
-        return write(o -> o.writeLong(value));
+        return raw(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
     }
 
     Bytes one(int value) {
-        return write(o -> o.writeByte(value));
+        return raw((byte) value);
     }
 
     Bytes raw(byte... some) {
-        return write(o -> o.write(some));
+        bytes.writeBytes(some);
+        return this;
     }
 
     Bytes repeated(int value, int times) {
@@ -62,6 +56,10 @@ final class Bytes {
     /// `world:anyone` with all permissions.
     Bytes openAcl() {
         return number(1).number(31).text("world").text("anyone");
+    }
+
+    Bytes zeroPassword() {
+        return number(16).repeated(0, 16);
     }
 
     byte[] unframed() {

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.frames;
 
+import static io.quorate.acceptance.frames.Bytes.handshake;
 import static io.quorate.acceptance.frames.Bytes.header;
 
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,10 @@ final class FrameCases {
         cases.add(FrameCase.first(name, bytes));
     }
 
+    private void first(String name, Bytes bytes) {
+        first(name, bytes.framed());
+    }
+
     private void later(String name, byte[] bytes) {
         cases.add(FrameCase.later(name, bytes));
     }
@@ -78,9 +83,7 @@ final class FrameCases {
             first("length " + length, new Bytes().number(length).unframed());
         }
         for (int length : new int[] {0, 1, 4, 8, 27, 28, 43}) {
-            first(
-                    "frame of " + length + " zero bytes",
-                    new Bytes().repeated(0, length).framed());
+            first("frame of " + length + " zero bytes", new Bytes().repeated(0, length));
         }
         cases.add(FrameCase.first("half a length", new byte[] {0, 0}).waiting());
         cases.add(FrameCase.first(
@@ -92,58 +95,46 @@ final class FrameCases {
                 .waiting());
     }
 
-    private static Bytes handshake(int version, long zxid, int timeout, long session) {
-        return new Bytes().number(version).longNumber(zxid).number(timeout).longNumber(session);
-    }
-
     private void handshakes() {
-        Bytes password = new Bytes().number(16).repeated(0, 16);
-        byte[] zeros = password.unframed();
-        first(
-                "handshake without the flag",
-                handshake(0, 0, 30_000, 0).raw(zeros).framed());
+        first("handshake without the flag", handshake(0, 0, 30_000, 0).zeroPassword());
         first(
                 "handshake with bytes behind it",
-                handshake(0, 0, 30_000, 0).raw(zeros).one(0).repeated(9, 30).framed());
+                handshake(0, 0, 30_000, 0).zeroPassword().one(0).repeated(9, 30));
         first(
                 "handshake with a strange flag",
-                handshake(0, 0, 30_000, 0).raw(zeros).one(77).framed());
+                handshake(0, 0, 30_000, 0).zeroPassword().one(77));
         first(
                 "handshake of another version",
-                handshake(99, 0, 30_000, 0).raw(zeros).one(0).framed());
+                handshake(99, 0, 30_000, 0).zeroPassword().one(0));
         for (int timeout : new int[] {Integer.MIN_VALUE, -1, 0, 1, Integer.MAX_VALUE}) {
             first(
                     "timeout " + timeout,
-                    handshake(0, 0, timeout, 0).raw(zeros).one(0).framed());
+                    handshake(0, 0, timeout, 0).zeroPassword().one(0));
         }
         first(
                 "zxid of the future",
-                handshake(0, Long.MAX_VALUE, 30_000, 0).raw(zeros).one(0).framed());
-        first("negative zxid", handshake(0, -1, 30_000, 0).raw(zeros).one(0).framed());
+                handshake(0, Long.MAX_VALUE, 30_000, 0).zeroPassword().one(0));
+        first("negative zxid", handshake(0, -1, 30_000, 0).zeroPassword().one(0));
         first(
                 "session that nobody knows",
-                handshake(0, 0, 30_000, 4711).raw(zeros).one(0).framed());
-        first("negative session", handshake(0, 0, 30_000, -1).raw(zeros).one(0).framed());
+                handshake(0, 0, 30_000, 4711).zeroPassword().one(0));
+        first("negative session", handshake(0, 0, 30_000, -1).zeroPassword().one(0));
         for (int length : new int[] {-2, Integer.MIN_VALUE, 17, Integer.MAX_VALUE}) {
             first(
                     "password that announces " + length,
-                    handshake(0, 0, 30_000, 0).number(length).repeated(0, 16).framed());
+                    handshake(0, 0, 30_000, 0).number(length).repeated(0, 16));
         }
-        first("null password", handshake(0, 0, 30_000, 0).number(-1).one(0).framed());
+        first("null password", handshake(0, 0, 30_000, 0).number(-1).one(0));
         first(
                 "null password of a session",
-                handshake(0, 0, 30_000, 4711).number(-1).one(0).framed());
-        first("empty password", handshake(0, 0, 30_000, 0).number(0).one(0).framed());
+                handshake(0, 0, 30_000, 4711).number(-1).one(0));
+        first("empty password", handshake(0, 0, 30_000, 0).number(0).one(0));
         first(
                 "password of 100 bytes",
-                handshake(0, 0, 30_000, 0).number(100).repeated(1, 100).one(0).framed());
+                handshake(0, 0, 30_000, 0).number(100).repeated(1, 100).one(0));
         first(
                 "handshake of 100000 bytes",
-                handshake(0, 0, 30_000, 0)
-                        .raw(zeros)
-                        .one(0)
-                        .repeated(0, 100_000)
-                        .framed());
+                handshake(0, 0, 30_000, 0).zeroPassword().one(0).repeated(0, 100_000));
     }
 
     private void otherProtocols() {
@@ -162,14 +153,10 @@ final class FrameCases {
             later("length " + length, new Bytes().number(length).unframed());
         }
         for (int length : new int[] {0, 1, 4, 7}) {
-            later(
-                    "frame of " + length + " bytes",
-                    new Bytes().repeated(0, length).framed());
+            later("frame of " + length + " bytes", new Bytes().repeated(0, length));
         }
         later("a four-letter word", "ruok".getBytes(StandardCharsets.US_ASCII));
-        later(
-                "a second handshake",
-                handshake(0, 0, 30_000, 0).number(16).repeated(0, 16).one(0).framed());
+        later("a second handshake", Bytes.newSession(30_000));
         cases.add(FrameCase.later(
                         "half a request", new Bytes().number(100).number(XID).unframed())
                 .waiting());
@@ -187,6 +174,10 @@ final class FrameCases {
                     "operation " + operation + " with a path and an end",
                     header(XID, operation).text("/x"));
         }
+    }
+
+    private static Bytes createUpToAcl(int operation) {
+        return header(XID, operation).text("/none/frames").text("");
     }
 
     private void fields() {
@@ -209,28 +200,18 @@ final class FrameCases {
         for (int count : new int[] {-2, Integer.MIN_VALUE, 2, Integer.MAX_VALUE}) {
             later(
                     "ACL of " + count + " entries",
-                    header(XID, CREATE)
-                            .text("/none/frames")
-                            .text("")
-                            .number(count)
-                            .number(31)
-                            .text("world")
-                            .text("anyone"));
+                    createUpToAcl(CREATE).number(count).number(31).text("world").text("anyone"));
             later(
                     "watches of " + count,
                     header(XID, SET_WATCHES).longNumber(0).number(count).text("/"));
         }
-        later(
-                "null ACL",
-                header(XID, CREATE).text("/none/frames").text("").number(-1).number(0));
+        later("null ACL", createUpToAcl(CREATE).number(-1).number(0));
         for (int flags : new int[] {-1, 4, 5, 7, 99, Integer.MAX_VALUE}) {
-            later(
-                    "create with flags " + flags,
-                    header(XID, CREATE).text("/none/frames").text("").openAcl().number(flags));
+            later("create with flags " + flags, createUpToAcl(CREATE).openAcl().number(flags));
         }
         later(
                 "createTTL without a time to live",
-                header(XID, CREATE_TTL).text("/none/frames").text("").openAcl().number(5));
+                createUpToAcl(CREATE_TTL).openAcl().number(5));
     }
 
     private static Bytes part(Bytes bytes, int type, boolean done) {
@@ -301,26 +282,19 @@ final class FrameCases {
                 header(-8, SET_WATCHES_2).longNumber(0).number(0).number(0).number(0));
     }
 
+    /// An auth packet up to its credentials.
+    private static Bytes auth(String scheme) {
+        return header(-4, AUTH).number(0).text(scheme);
+    }
+
     private void identities() {
-        later(
-                "auth of an unknown scheme",
-                header(-4, AUTH).number(0).text("kerberized").text("me"));
-        later(
-                "auth of the scheme super",
-                header(-4, AUTH).number(0).text("super").text("me:me"));
-        later(
-                "auth of the scheme world",
-                header(-4, AUTH).number(0).text("world").text("anyone"));
+        later("auth of an unknown scheme", auth("kerberized").text("me"));
+        later("auth of the scheme super", auth("super").text("me:me"));
+        later("auth of the scheme world", auth("world").text("anyone"));
         later("auth of a null scheme", header(-4, AUTH).number(0).number(-1).text("me"));
-        later(
-                "auth without credentials",
-                header(-4, AUTH).number(0).text("digest").number(-1));
-        later(
-                "auth with empty credentials",
-                header(-4, AUTH).number(0).text("digest").text(""));
-        later(
-                "auth with a digest of no password",
-                header(-4, AUTH).number(0).text("digest").text("me"));
+        later("auth without credentials", auth("digest").number(-1));
+        later("auth with empty credentials", auth("digest").text(""));
+        later("auth with a digest of no password", auth("digest").text("me"));
         later(
                 "auth with an ordinary xid",
                 header(XID, AUTH).number(0).text("digest").text("me:me"));

@@ -2,7 +2,6 @@ package io.quorate.acceptance.frames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
@@ -23,8 +22,8 @@ final class FramesTest {
 
     @Test
     void invalidFramesAreHandledAsInZooKeeper() throws Exception {
-        Member apache = alone(Flavor.APACHE);
-        Member ours = alone(Flavor.underTest());
+        Member apache = testbed.standalone(Flavor.APACHE, Map.of());
+        Member ours = testbed.standalone(Flavor.underTest(), Map.of());
         List<String> differences = new ArrayList<>();
         try (RawSession theirBystander = new RawSession(apache, SESSION_MILLIS);
                 RawSession bystander = new RawSession(ours, SESSION_MILLIS)) {
@@ -55,11 +54,5 @@ final class FramesTest {
                         "zk_connections_closed_client_ahead\t0",
                         "zk_connections_closed_session_refused\t0");
         assertThat(ours.logLines()).noneMatch(line -> line.contains("ERROR") || line.contains("Exception"));
-    }
-
-    private Member alone(Flavor flavor) {
-        Ensemble one = testbed.ensemble(List.of(flavor), Map.of());
-        one.start();
-        return one.member(1);
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.acceptance.frames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
@@ -21,8 +20,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -104,16 +101,7 @@ final class GarbageTest {
         abstract void send(Socket socket, Random random) throws IOException;
 
         private static void begin(Socket socket) throws IOException {
-            socket.getOutputStream()
-                    .write(new Bytes()
-                            .number(0)
-                            .longNumber(0)
-                            .number(SESSION_MILLIS)
-                            .longNumber(0)
-                            .number(16)
-                            .repeated(0, 16)
-                            .one(0)
-                            .framed());
+            socket.getOutputStream().write(Bytes.newSession(SESSION_MILLIS));
             DataInputStream in = new DataInputStream(socket.getInputStream());
             in.skipNBytes(in.readInt());
         }
@@ -121,11 +109,11 @@ final class GarbageTest {
 
     @Test
     void aThousandMisbehavingConnectionsNeitherExhaustMemoryNorBlockOthers() throws Exception {
-        Ensemble ensemble = testbed.ensemble(List.of(Flavor.underTest()), Map.of("maxSessionTimeout", "120000"));
+        Ensemble ensemble = testbed.ensemble(1, Map.of("maxSessionTimeout", "120000"));
         ensemble.asProcesses().start();
         Member server = ensemble.member(1);
         try (StockClient client = StockClient.connect(server)) {
-            client.zk().create("/large", new byte[900_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create("/large", new byte[900_000]);
         }
         List<Socket> sockets = new ArrayList<>();
         try (RawSession bystander = new RawSession(server, SESSION_MILLIS);
@@ -153,7 +141,7 @@ final class GarbageTest {
             }
         }
         Eventually.passes(
-                "nothing is left of them",
+                "the connections and their buffers are released",
                 () -> assertThat(server.ask("mntr"))
                         .contains("zk_num_alive_connections\t1\n", "zk_waiting_output_bytes\t0\n"));
         assertThat(server.logLines()).noneMatch(line -> line.contains("OutOf") || line.contains("ERROR"));

@@ -1,6 +1,5 @@
 package io.quorate.acceptance.frames;
 
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,15 +20,7 @@ final class Probe {
     private static final int PONG_BYTES = 16;
     private static final int UNIMPLEMENTED = -6;
     private static final byte[] PING = Bytes.header(-2, 11).framed();
-    private static final byte[] HANDSHAKE = new Bytes()
-            .number(0)
-            .longNumber(0)
-            .number(30_000)
-            .longNumber(0)
-            .number(16)
-            .repeated(0, 16)
-            .one(0)
-            .framed();
+    private static final byte[] HANDSHAKE = Bytes.newSession(30_000);
 
     private final int port;
 
@@ -84,21 +75,21 @@ final class Probe {
         return frame;
     }
 
-    private static String handshake(byte[] frame) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(frame));
-        int version = in.readInt();
-        int timeout = in.readInt();
-        boolean accepted = in.readLong() != 0;
-        int password = in.readInt();
+    private static String handshake(byte[] frame) {
+        ByteBuffer in = ByteBuffer.wrap(frame);
+        int version = in.getInt();
+        int timeout = in.getInt();
+        boolean accepted = in.getLong() != 0;
+        int password = in.getInt();
         return "%s version %d timeout %d password of %d, %d bytes"
                 .formatted(accepted ? "accepted" : "refused", version, timeout, password, frame.length);
     }
 
-    private static String reply(byte[] frame) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(frame));
-        int xid = in.readInt();
-        long zxid = in.readLong();
-        int error = in.readInt();
+    private static String reply(byte[] frame) {
+        ByteBuffer in = ByteBuffer.wrap(frame);
+        int xid = in.getInt();
+        long zxid = in.getLong();
+        int error = in.getInt();
         String at = zxid > 0 ? "some zxid" : "zxid " + zxid;
         return "xid %d %s error %d body of %d".formatted(xid, at, error, frame.length - 16);
     }

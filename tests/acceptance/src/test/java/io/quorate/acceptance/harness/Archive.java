@@ -11,15 +11,26 @@ import java.util.stream.Stream;
 /// The distribution archive under test.
 public final class Archive {
     /// The build directory of this module.
-    static final Path TARGET = Path.of(System.getProperty("acceptance.directory", "target"));
+    public static final Path TARGET = Path.of(System.getProperty("acceptance.directory", "target"));
 
     /// The working directory of this test JVM. Other forks have their own.
     static final Path WORK_DIRECTORY = TARGET.resolve("tests-" + System.getProperty("tests.process", "1"));
 
+    /// The Java sources of this module's tests.
+    static final Path SOURCES =
+            Path.of(System.getProperty("acceptance.sources", "src/test/java")).toAbsolutePath();
+
+    /// The root of the repository.
+    public static final Path CHECKOUT = SOURCES.resolve("../../../../..").normalize();
+
+    /// The launcher of the JDK that runs the tests.
+    public static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private Archive() {}
 
     private static final class Shared {
-        static final SharedInstallation COPY = new SharedInstallation(archive());
+        static final SharedInstallation COPY = new SharedInstallation(file());
     }
 
     /// The unpacked copy that all tests share. Do not modify it.
@@ -28,11 +39,20 @@ public final class Archive {
     }
 
     /// A script of the shared copy, such as `zkCli.sh`, with the JVM options of the tests.
+    ///
+    /// @param arguments an array or a list stands for its elements
     public static Command script(String name, Object... arguments) {
         Path script = unpackedOnce().resolve("bin").resolve(name);
-        return Flavor.withTestJvmFlags(Command.of(Stream.concat(Stream.of(script), Stream.of(arguments))
-                .map(Object::toString)
-                .toList()));
+        return Flavor.withTestJvmFlags(
+                Command.of(words(List.of(script, arguments)).toList()));
+    }
+
+    private static Stream<String> words(Object argument) {
+        return switch (argument) {
+            case Object[] array -> words(List.of(array));
+            case List<?> list -> list.stream().flatMap(Archive::words);
+            default -> Stream.of(argument.toString());
+        };
     }
 
     /// Links the shared copy's class caches into another copy, whose JVMs then start faster. The jars must
@@ -45,7 +65,7 @@ public final class Archive {
         }
     }
 
-    private static Path archive() {
+    public static Path file() {
         Path archive = Path.of(System.getProperty("acceptance.archive", ""));
         if (!Files.isRegularFile(archive)) {
             throw new AssertionError(
@@ -56,13 +76,9 @@ public final class Archive {
 
     /// Unpacks a fresh copy into `directory` and returns its home directory.
     public static Path unpackInto(Path directory) {
-        Path archive = archive();
+        Path archive = file();
         try {
-            Files.createDirectories(directory);
-            String _ = Command.of("tar", "-xzf", archive.toString())
-                    .in(directory)
-                    .run()
-                    .succeeded();
+            extract(archive, directory);
             try (Stream<Path> content = Files.list(directory)) {
                 List<Path> unpacked = content.filter(
                                 path -> path.getFileName().toString().startsWith("quorate-"))
@@ -75,5 +91,13 @@ public final class Archive {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot unpack " + archive, e);
         }
+    }
+
+    /// Unpacks any `.tar.gz` into `directory`, which it creates.
+    public static void extract(Path archive, Path directory) throws IOException {
+        String _ = Command.of("tar", "-xzf", archive.toString())
+                .in(Files.createDirectories(directory))
+                .run()
+                .succeeded();
     }
 }

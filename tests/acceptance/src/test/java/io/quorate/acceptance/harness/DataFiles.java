@@ -1,12 +1,14 @@
 package io.quorate.acceptance.harness;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,17 +70,16 @@ public record DataFiles(Path directory) {
     private List<Path> named(String prefix) {
         try (Stream<Path> files = Files.list(versionTwo())) {
             return files.filter(file -> file.getFileName().toString().startsWith(prefix))
-                    .sorted(Comparator.comparingLong(file ->
-                            Long.parseUnsignedLong(zxid(file.getFileName().toString()), 16)))
+                    .sorted(Comparator.comparingLong(DataFiles::zxid))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list " + versionTwo(), e);
         }
     }
 
-    /// The name may end with a compression suffix.
-    private static String zxid(String name) {
-        return name.split("\\.", -1)[1];
+    /// The zxid in the name of a log or snapshot, which may end with a compression suffix.
+    public static long zxid(Path file) {
+        return Long.parseUnsignedLong(file.getFileName().toString().split("\\.", -1)[1], 16);
     }
 
     /// The positions of the records in a log file. Checksums are not verified.
@@ -99,7 +100,7 @@ public record DataFiles(Path directory) {
         byte[] bytes = content(log);
         return records(log).stream()
                 .filter(place -> place.endOfRecord() < bytes.length && bytes[place.endOfRecord()] == 'B')
-                .map(place -> java.util.Arrays.copyOfRange(bytes, place.entry(), place.endOfRecord()))
+                .map(place -> Arrays.copyOfRange(bytes, place.entry(), place.endOfRecord()))
                 .toList();
     }
 
@@ -127,25 +128,21 @@ public record DataFiles(Path directory) {
     /// Fills the file with zeros from `offset` to its end.
     public static Path zero(Path file, int offset) {
         byte[] bytes = content(file);
-        java.util.Arrays.fill(bytes, offset, bytes.length, (byte) 0);
+        Arrays.fill(bytes, offset, bytes.length, (byte) 0);
         return write(file, bytes);
     }
 
     public static Path truncate(Path file, int length) {
-        return write(file, java.util.Arrays.copyOf(content(file), length));
+        return write(file, Arrays.copyOf(content(file), length));
     }
 
     public static Path append(Path file, String text) {
-        byte[] bytes = content(file);
-        byte[] longer = java.util.Arrays.copyOf(bytes, bytes.length + text.length());
-        System.arraycopy(
-                text.getBytes(java.nio.charset.StandardCharsets.US_ASCII), 0, longer, bytes.length, text.length());
-        return write(file, longer);
+        return replace(file, new String(content(file), ISO_8859_1) + text);
     }
 
     /// Replaces the content of the file.
     public static Path replace(Path file, String text) {
-        return write(file, text.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+        return write(file, text.getBytes(ISO_8859_1));
     }
 
     public static Path remove(Path file) {
@@ -159,12 +156,7 @@ public record DataFiles(Path directory) {
 
     private static Path write(Path file, byte[] bytes) {
         try {
-            return Files.write(
-                    file,
-                    bytes,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING);
+            return Files.write(file, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

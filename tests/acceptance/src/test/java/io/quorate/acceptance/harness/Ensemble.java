@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +36,6 @@ public final class Ensemble implements AutoCloseable {
     private final @Nullable EnsembleProxies proxies;
     private final Duration syncLimit;
 
-    /// @param proxied whether all traffic passes through the proxies of {@link #proxies}
-    Ensemble(Path directory, List<Flavor> flavors, Map<String, String> settings, boolean proxied) {
-        this(directory, new Plan(flavors, flavors.size(), Set.of()), settings, proxied);
-    }
-
     /// The members of an ensemble.
     ///
     /// @param flavors of servers 1, 2, ...
@@ -50,8 +47,14 @@ public final class Ensemble implements AutoCloseable {
             flavors = List.copyOf(flavors);
             observers = Set.copyOf(observers);
         }
+
+        /// All servers vote from the start.
+        public Plan(List<Flavor> flavors) {
+            this(flavors, flavors.size(), Set.of());
+        }
     }
 
+    /// @param proxied whether all traffic passes through the proxies of {@link #proxies}
     Ensemble(Path directory, Plan plan, Map<String, String> settings, boolean proxied) {
         this.plan = plan;
         // All servers use the same `observerMasterPort`, so each needs its own address.
@@ -95,9 +98,9 @@ public final class Ensemble implements AutoCloseable {
         return this;
     }
 
-    /// The proxies between the servers. Only for an ensemble from {@link Stage#proxied}.
+    /// The proxies between the servers. Only for an ensemble from {@link Testbed#proxiedEnsemble}.
     public EnsembleProxies proxies() {
-        return java.util.Objects.requireNonNull(proxies, "servers without cables");
+        return Objects.requireNonNull(proxies, "the ensemble has no proxies");
     }
 
     /// `syncLimit` as a duration.
@@ -146,7 +149,7 @@ public final class Ensemble implements AutoCloseable {
         member(id).start();
         awaitServing();
         if (leader().id() != id) {
-            throw new AssertionError(leader() + " leads, and not " + member(id));
+            throw new AssertionError(leader() + " leads instead of " + member(id));
         }
         return start();
     }
@@ -159,9 +162,7 @@ public final class Ensemble implements AutoCloseable {
         Eventually.holds("one server leads and all that run serve: " + running(), () -> {
             List<Mode> modes =
                     running().stream().flatMap(member -> member.mode().stream()).toList();
-            long leaders = modes.stream()
-                    .filter(mode -> mode == Mode.LEADER || mode == Mode.STANDALONE)
-                    .count();
+            long leaders = modes.stream().filter(Mode::leads).count();
             return leaders == 1 && modes.size() == running().size();
         });
     }
@@ -172,16 +173,33 @@ public final class Ensemble implements AutoCloseable {
 
     /// Blocks until there is a leader.
     public Member leader() {
+        return leaderAmong(members);
+    }
+
+    /// Blocks until one of these servers leads.
+    public static Member leaderAmong(List<Member> members) {
         return Eventually.yields(
-                "a server leads",
-                () -> running().stream()
-                        .filter(member -> member.mode().equals(java.util.Optional.of(Mode.LEADER)))
-                        .findFirst());
+                "one of " + members + " leads",
+                () -> members.stream().filter(member -> member.is(Mode.LEADER)).findFirst());
     }
 
     public List<Member> followers() {
         Member leader = leader();
         return running().stream().filter(member -> member != leader).toList();
+    }
+
+    public List<Member> allExcept(Member excluded) {
+        return members.stream().filter(member -> member != excluded).toList();
+    }
+
+    /// A rolling restart that adds a line to each `zoo.cfg`.
+    public void restartEachWith(String line) throws IOException {
+        for (Member member : members) {
+            member.stop();
+            member.configure(line);
+            member.start();
+            awaitServing();
+        }
     }
 
     /// Kills all servers at the same time.
@@ -193,8 +211,7 @@ public final class Ensemble implements AutoCloseable {
     /// Stops the servers one by one. The leader is last, to avoid an election.
     public void stop() {
         List<Member> byRole = running().stream()
-                .sorted(java.util.Comparator.comparing(
-                        member -> member.mode().equals(java.util.Optional.of(Mode.LEADER))))
+                .sorted(Comparator.comparing(member -> member.is(Mode.LEADER)))
                 .toList();
         byRole.forEach(Member::stop);
     }

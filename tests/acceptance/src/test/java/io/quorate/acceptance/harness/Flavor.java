@@ -17,8 +17,7 @@ public enum Flavor {
     QUORATE("Quorate") {
         @Override
         Command command(Path config) {
-            String script = Archive.unpackedOnce().resolve("bin/zkServer.sh").toString();
-            return withTestJvmFlags(Command.of(script, "start-foreground", config.toString()))
+            return Archive.script("zkServer.sh", "start-foreground", config)
                     .with("ZK_SERVER_HEAP", HEAP_MIB)
                     .with("ZOO_LOG_DIR", config.resolveSibling("logs").toString())
                     .with("JMXDISABLE", "true");
@@ -71,6 +70,11 @@ public enum Flavor {
         return this == QUORATE ? version : "Apache " + version;
     }
 
+    /// The counterpart in a mixed ensemble.
+    public Flavor other() {
+        return this == QUORATE ? APACHE : QUORATE;
+    }
+
     /// Whether tests can read the server's tree digests. The jars of older releases lack the HTTP server for that.
     public boolean reportsDigests() {
         return this == QUORATE || this == APACHE;
@@ -97,7 +101,7 @@ public enum Flavor {
 
     Command ofApache(Path config, List<String> more, String classPath) {
         var words = new ArrayList<String>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.add(Archive.JAVA);
         words.addAll(JVM_FLAGS);
         // The first server to exit writes a class archive, which makes later starts a third faster.
         words.add("-XX:+AutoCreateSharedArchive");

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
 /// One release of ZooKeeper's Java client. The program in package {@code io.quorate.acceptance.program} is compiled
@@ -21,7 +20,6 @@ import org.jspecify.annotations.NullMarked;
 public record JavaClient(String version) {
     private static final Path JARS = Archive.TARGET.resolve("java-clients").toAbsolutePath();
     private static final Path CLASSES = Archive.TARGET.resolve("test-classes").toAbsolutePath();
-    private static final Path SOURCES = Path.of(System.getProperty("acceptance.sources", "src/test/java"));
 
     /// Compiles the program and returns the command that runs it.
     ///
@@ -37,7 +35,7 @@ public record JavaClient(String version) {
             classPath.add(CLASSES.resolve("old-client").toString());
         }
         var words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Archive.JAVA,
                 ProcessReaper.MARKER,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -78,13 +76,10 @@ public record JavaClient(String version) {
                 .getLocation()
                 .getPath();
         var arguments = new ArrayList<>(List.of(
-                "-d", into.toString(), "-cp", jars + ":" + nullness, "-sourcepath", SOURCES.toString(), "-nowarn"));
-        Path directory = SOURCES.resolve(Program.class.getPackageName().replace('.', '/'));
+                "-d", into.toString(), "-cp", jars + ":" + nullness, "-sourcepath", Archive.SOURCES.toString()));
+        Path directory = Archive.SOURCES.resolve(Program.class.getPackageName().replace('.', '/'));
         Stream.concat(Stream.of(Program.class.getSimpleName()), steps.stream())
                 .forEach(name -> arguments.add(directory.resolve(name + ".java").toString()));
-        int failures = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));
-        if (failures != 0) {
-            throw new AssertionError("steps " + steps + " cannot be compiled with " + jars);
-        }
+        Javac.compile(arguments.toArray());
     }
 }

@@ -5,17 +5,18 @@ import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Mode;
 import io.quorate.harness.Ports;
+import io.quorate.harness.ServerFiles;
+import io.quorate.harness.Srvr;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +37,14 @@ public final class Member {
     /// The interval of the leader's check for empty containers. ZooKeeper reads it only as a system property.
     private static final String CONTAINER_CHECK_INTERVAL = "znode.container.checkIntervalMs";
 
-    private final int id;
-    private final Path directory;
+    private final ServerFiles files;
     private final Flavor flavor;
     private final String host;
     private final int clientPort = Ports.reserve();
     private final int quorumPort = Ports.reserve();
     private final int electionPort = Ports.reserve();
     private final int adminPort = Ports.reserve();
-    private String configuration = "";
+    private final List<String> configuration = new ArrayList<>();
     private @Nullable String containerCheckInterval;
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, String> properties = new HashMap<>();
@@ -55,9 +55,8 @@ public final class Member {
 
     /// @param host the address at which its peers reach it
     Member(int id, Path directory, Flavor flavor, String host) {
-        this.id = id;
+        this.files = new ServerFiles(id, directory);
         this.host = host;
-        this.directory = directory;
         this.flavor = flavor;
         this.dataDirectory = directory.resolve("data");
     }
@@ -66,18 +65,14 @@ public final class Member {
     ///
     /// @param servers the `server.N` lines; empty for a standalone server
     void configure(List<String> servers, Map<String, String> settings) throws IOException {
-        Files.createDirectories(directory);
         containerCheckInterval = settings.get(CONTAINER_CHECK_INTERVAL);
-        configuration = settings.entrySet().stream()
-                        .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n")
-                        .sorted()
-                        .collect(Collectors.joining())
-                + "clientPort=" + clientPort + "\n"
-                + (settings.getOrDefault("admin.enableServer", "").equals("true")
-                        ? "admin.serverPort=" + adminPort + "\n"
-                        : "")
-                + servers.stream().map(line -> line + "\n").collect(Collectors.joining());
-        setDirectories(directory.resolve("data"), directory.resolve("data"));
+        new TreeMap<>(settings).forEach((key, value) -> configuration.add(key + "=" + value));
+        configuration.add("clientPort=" + clientPort);
+        if ("true".equals(settings.get("admin.enableServer"))) {
+            configuration.add("admin.serverPort=" + adminPort);
+        }
+        configuration.addAll(servers);
+        setDirectories(dataDirectory, dataDirectory);
     }
 
     /// Sets `dataDir` and `dataLogDir` for the next start. Existing files are not moved.
@@ -86,10 +81,11 @@ public final class Member {
     /// @param log for the txn log
     public void setDirectories(Path data, Path log) throws IOException {
         dataDirectory = data;
-        Files.createDirectories(data);
-        Files.writeString(data.resolve("myid"), id + "\n");
-        String logLine = log.equals(data) ? "" : "dataLogDir=" + log + "\n";
-        Files.writeString(config(), configuration + "dataDir=" + data + "\n" + logLine);
+        var lines = new ArrayList<>(configuration);
+        if (!log.equals(data)) {
+            lines.add("dataLogDir=" + log);
+        }
+        files.write(data, lines);
     }
 
     /// Its `server.N` line.
@@ -99,7 +95,7 @@ public final class Member {
 
     /// Its `server.N` line with the ports of proxies.
     String line(int atQuorumPort, int atElectionPort) {
-        return "server." + id + "=" + host + ":" + atQuorumPort + ":" + atElectionPort;
+        return ServerFiles.serverLine(id(), host, atQuorumPort, atElectionPort);
     }
 
     /// Its `server.N` line for `reconfig`.
@@ -110,7 +106,7 @@ public final class Member {
     }
 
     public int id() {
-        return id;
+        return files.id();
     }
 
     public Flavor flavor() {
@@ -139,29 +135,33 @@ public final class Member {
     }
 
     public Path directory() {
-        return directory;
+        return files.directory();
     }
 
     public Path config() {
-        return directory.resolve("zoo.cfg");
+        return files.config();
     }
 
     public Path dataDirectory() {
         return dataDirectory;
     }
 
+    public DataFiles data() {
+        return new DataFiles(dataDirectory);
+    }
+
     /// The directory of txn logs, snapshots and epoch files.
     public Path versionTwo() {
-        return dataDirectory().resolve("version-2");
+        return data().versionTwo();
     }
 
     public Path log() {
-        return directory.resolve("server.log");
+        return files.log();
     }
 
     /// Adds a line to `zoo.cfg` for the next start.
     public void configure(String line) throws IOException {
-        configuration += line + "\n";
+        configuration.add(line);
         setDirectories(dataDirectory, dataDirectory);
     }
 
@@ -232,11 +232,9 @@ public final class Member {
         propertiesFor(flavor)
                 .forEach((name, value) ->
                         variables.merge("JAVA_TOOL_OPTIONS", "-D" + name + "=" + value, (a, b) -> a + " " + b));
-        variables.forEach((variable, value) -> {
-            Command _ = command.with(variable, value);
-        });
+        variables.forEach(command::with);
         try {
-            server = new RunningServer.Forked(command.in(directory).startWithLog(log()));
+            server = new RunningServer.Forked(command.in(directory()).startWithLog(log()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + this, e);
         }
@@ -277,7 +275,7 @@ public final class Member {
             throw new IllegalStateException(this + " is not a running process; call asProcess() before its start");
         }
         String _ = Command.of("kill", signal, Long.toString(process.pid()))
-                .in(directory)
+                .in(directory())
                 .run()
                 .succeeded();
     }
@@ -312,13 +310,26 @@ public final class Member {
 
     /// The lines of `server.log`, from all starts so far.
     public List<String> logLines() throws IOException {
-        return Files.exists(log())
-                ? Files.readString(log(), StandardCharsets.ISO_8859_1).lines().toList()
-                : List.of();
+        return files.logLines();
+    }
+
+    /// The text of `server.log` without its first lines.
+    public String logAfter(int lines) throws IOException {
+        return logLines().stream().skip(lines).collect(Collectors.joining("\n"));
     }
 
     public String ask(String word) throws IOException {
         return FourLetterWord.ask(clientPort, word);
+    }
+
+    /// One value of `mntr`.
+    public long metric(String name) throws IOException {
+        return ask("mntr")
+                .lines()
+                .filter(line -> line.startsWith(name + "\t"))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length() + 1)))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(this + " does not report " + name));
     }
 
     /// The port of the HTTP admin server, if that is enabled.
@@ -328,18 +339,13 @@ public final class Member {
 
     /// Fetches a page from the HTTP admin server.
     public String page(String path) throws IOException {
-        return HttpPage.read(adminPort, path);
+        return Http.page(adminPort, path);
     }
 
     /// Blocks until the HTTP admin server responds, which can be shortly after clients are served.
     public void awaitAdminServer() {
-        Eventually.holds(this + " answers HTTP requests", () -> {
-            try {
-                return !page("/commands/ruok").isEmpty();
-            } catch (ConnectException _) {
-                return false;
-            }
-        });
+        Eventually.holds(
+                this + " answers HTTP requests", () -> !page("/commands/ruok").isEmpty());
     }
 
     /// Recent tree digests by zxid. Quorate reports them by a four-letter word, ZooKeeper by its admin server.
@@ -357,14 +363,15 @@ public final class Member {
 
     /// Empty if the server is down or not serving.
     public Optional<Mode> mode() {
-        if (!alive()) {
-            return Optional.empty();
-        }
-        try {
-            return Mode.in(ask("srvr"));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return alive() ? Srvr.ask(clientPort).map(Srvr::mode) : Optional.empty();
+    }
+
+    public boolean is(Mode mode) {
+        return mode().equals(Optional.of(mode));
+    }
+
+    public void awaitMode(Mode mode) {
+        Eventually.holds(this + " is " + mode, () -> is(mode));
     }
 
     /// Blocks until the server serves clients.
@@ -392,16 +399,11 @@ public final class Member {
 
     /// The end of `server.log`, for failure messages.
     public String lastLines() {
-        try {
-            List<String> lines = logLines();
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
-        } catch (IOException e) {
-            return "(" + log() + " cannot be read)";
-        }
+        return files.lastLines(LAST_LINES);
     }
 
     @Override
     public String toString() {
-        return "server " + id + " (" + flavor + ", " + address() + ", " + directory + ")";
+        return "server " + id() + " (" + flavor + ", " + address() + ", " + directory() + ")";
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -10,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
-import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.ConnectResponse;
@@ -34,7 +35,7 @@ public final class RawSession implements AutoCloseable {
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        send(new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false));
+        send(out -> new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false).serialize(out, ""));
         handshake.deserialize(receive(), "");
     }
 
@@ -47,15 +48,13 @@ public final class RawSession implements AutoCloseable {
     }
 
     public void createEphemeral(String path) throws IOException {
-        send(
-                new RequestHeader(++xid, ZooDefs.OpCode.create),
-                new CreateRequest(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 1));
-        expectReply(xid);
+        var create = new CreateRequest(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 1);
+        assertThat(ask(ZooDefs.OpCode.create, out -> create.serialize(out, "")).error())
+                .isZero();
     }
 
     public void ping() throws IOException {
-        send(new RequestHeader(PING_XID, ZooDefs.OpCode.ping));
-        expectReply(PING_XID);
+        assertThat(ask(PING_XID, ZooDefs.OpCode.ping, _ -> {}).error()).isZero();
     }
 
     /// Writes the body of a request.
@@ -69,17 +68,18 @@ public final class RawSession implements AutoCloseable {
 
     /// Sends a request that client libraries may not support, and waits for the reply.
     public Reply ask(int type, Body body) throws IOException {
-        var frame = new ByteArrayOutputStream();
-        BinaryOutputArchive archive = BinaryOutputArchive.getArchive(frame);
-        new RequestHeader(++xid, type).serialize(archive, "");
-        body.write(archive);
-        send(frame);
+        return ask(++xid, type, body);
+    }
+
+    private Reply ask(int requestXid, int type, Body body) throws IOException {
+        send(out -> {
+            new RequestHeader(requestXid, type).serialize(out, "");
+            body.write(out);
+        });
         BinaryInputArchive in = receive();
         var reply = new ReplyHeader();
         reply.deserialize(in, "");
-        if (reply.getXid() != xid) {
-            throw new AssertionError("expected an answer to " + xid + ", got " + reply);
-        }
+        assertThat(reply.getXid()).as("xid of the reply %s", reply).isEqualTo(requestXid);
         return new Reply(reply.getErr(), in);
     }
 
@@ -94,23 +94,9 @@ public final class RawSession implements AutoCloseable {
         socket.close();
     }
 
-    private void expectReply(int expectedXid) throws IOException {
-        var reply = new ReplyHeader();
-        reply.deserialize(receive(), "");
-        if (reply.getXid() != expectedXid || reply.getErr() != 0) {
-            throw new AssertionError("expected success for xid " + expectedXid + ", got " + reply);
-        }
-    }
-
-    private void send(Record... records) throws IOException {
+    private void send(Body body) throws IOException {
         var frame = new ByteArrayOutputStream();
-        for (Record part : records) {
-            part.serialize(BinaryOutputArchive.getArchive(frame), "");
-        }
-        send(frame);
-    }
-
-    private void send(ByteArrayOutputStream frame) throws IOException {
+        body.write(BinaryOutputArchive.getArchive(frame));
         out.writeInt(frame.size());
         frame.writeTo(out);
         out.flush();

@@ -28,7 +28,7 @@ public final class SharedEnsemble implements ParameterResolver {
     private static Ensemble started() {
         return new Ensemble(
                         Testbed.emptied(Archive.WORK_DIRECTORY.resolve("stage/shared")),
-                        Collections.nCopies(3, Flavor.underTest()),
+                        new Ensemble.Plan(Collections.nCopies(3, Flavor.underTest())),
                         Map.of(),
                         false)
                 .start();

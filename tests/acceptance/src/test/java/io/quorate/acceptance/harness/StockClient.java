@@ -1,14 +1,20 @@
 package io.quorate.acceptance.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
 
 /// A session of ZooKeeper's own Java client.
 public final class StockClient implements AutoCloseable {
@@ -71,14 +77,14 @@ public final class StockClient implements AutoCloseable {
 
     /// Blocks until the session is established.
     public static StockClient connect(String connectString, int sessionTimeoutMillis) {
-        var client = new StockClient(watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher));
+        var client = readWrite(connectString, sessionTimeoutMillis);
         client.awaitConnected();
         return client;
     }
 
     /// A client that needs a read-write server. Does not wait for the connection.
     public static StockClient readWrite(String connectString, int sessionTimeoutMillis) {
-        return new StockClient(watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher));
+        return new StockClient(watcher -> new ZooKeeperAdmin(connectString, sessionTimeoutMillis, watcher));
     }
 
     /// A client that also accepts a read-only server. Does not wait for the connection.
@@ -92,12 +98,54 @@ public final class StockClient implements AutoCloseable {
                 watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher, sessionId, password));
     }
 
+    /// Tries to resume this client's session at `member`. Does not wait for the result.
+    public StockClient attachAt(Member member) {
+        return attach(member.address(), SESSION_TIMEOUT_MILLIS, zooKeeper.getSessionId(), zooKeeper.getSessionPasswd());
+    }
+
+    /// Creates an empty znode in a new session with `member`.
+    public static void createThrough(Member member, String path) throws KeeperException, InterruptedException {
+        try (StockClient client = connect(member)) {
+            client.create(path);
+        }
+    }
+
+    public String create(String path) throws KeeperException, InterruptedException {
+        return create(path, CreateMode.PERSISTENT);
+    }
+
+    /// Creates an empty znode with the open ACL.
+    public String create(String path, CreateMode mode) throws KeeperException, InterruptedException {
+        return zooKeeper.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
+    }
+
+    /// Creates a persistent znode with the open ACL.
+    public String create(String path, byte[] data) throws KeeperException, InterruptedException {
+        return zooKeeper.create(path, data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    /// Asserts that `path` is an ephemeral znode of this session.
+    public void assertOwns(String path) throws KeeperException, InterruptedException {
+        assertThat(zooKeeper.exists(path, false).getEphemeralOwner()).isEqualTo(zooKeeper.getSessionId());
+    }
+
+    /// Blocks until the session's watcher has been notified of `state`.
+    public void awaitEvent(KeeperState state) {
+        Eventually.holds(
+                "the client is notified of " + state, () -> events.states().contains(state));
+    }
+
     public void awaitConnected() {
         Eventually.holds("the session is connected", () -> zooKeeper.getState().isConnected());
     }
 
     public ZooKeeper zk() {
         return zooKeeper;
+    }
+
+    /// Only for a client from {@link #connect} or {@link #readWrite}.
+    public ZooKeeperAdmin admin() {
+        return (ZooKeeperAdmin) zooKeeper;
     }
 
     public Events events() {

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,8 +37,14 @@ public final class Testbed implements BeforeAllCallback, BeforeEachCallback, Aft
     public void beforeEach(ExtensionContext context) {
         if (!forWholeClass) {
             enter(context.getRequiredTestClass().getSimpleName() + "/"
-                    + context.getRequiredTestMethod().getName());
+                    + context.getRequiredTestMethod().getName() + invocation(context));
         }
+    }
+
+    /// The number of a parameterized case, so that the next case does not delete the files of a failed one.
+    private static String invocation(ExtensionContext context) {
+        String id = context.getUniqueId();
+        return id.contains("#") ? "-" + id.substring(id.lastIndexOf('#') + 1, id.length() - 1) : "";
     }
 
     @Override
@@ -80,14 +87,28 @@ public final class Testbed implements BeforeAllCallback, BeforeEachCallback, Aft
 
     /// Three servers, not started yet.
     public Ensemble ensemble(Flavor flavor) {
-        return ensemble(Collections.nCopies(3, flavor), Map.of());
+        return ensemble(3, flavor, Map.of());
+    }
+
+    /// Servers of the flavor under test, not started yet.
+    public Ensemble ensemble(int servers, Map<String, String> settings) {
+        return ensemble(servers, Flavor.underTest(), settings);
+    }
+
+    public Ensemble ensemble(int servers, Flavor flavor, Map<String, String> settings) {
+        return ensemble(Collections.nCopies(servers, flavor), settings);
+    }
+
+    /// Starts a standalone server and blocks until it serves.
+    public Member standalone(Flavor flavor, Map<String, String> settings) {
+        return ensemble(1, flavor, settings).start().member(1);
     }
 
     /// Servers 1, 2 ... of these flavors, not started yet.
     ///
     /// @param settings keys of `zoo.cfg` that override the tests' defaults
     public Ensemble ensemble(List<Flavor> flavors, Map<String, String> settings) {
-        return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), flavors, settings, false));
+        return ensemble(new Ensemble.Plan(flavors), settings);
     }
 
     /// An ensemble with observers or with servers that join later, not started yet.
@@ -95,15 +116,23 @@ public final class Testbed implements BeforeAllCallback, BeforeEachCallback, Aft
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, false));
     }
 
-    /// Servers with {@link Ensemble#cables} between them, not started yet.
+    /// Servers of the flavor under test with {@link Ensemble#proxies} between them, not started yet.
     public Ensemble proxiedEnsemble(int servers, Map<String, String> settings) {
-        List<Flavor> flavors = Collections.nCopies(servers, Flavor.underTest());
-        return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), flavors, settings, true));
+        return proxiedEnsemble(new Ensemble.Plan(Collections.nCopies(servers, Flavor.underTest())), settings);
     }
 
-    /// The planned servers with {@link Ensemble#cables} between them, not started yet.
     public Ensemble proxiedEnsemble(Ensemble.Plan plan, Map<String, String> settings) {
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, true));
+    }
+
+    /// An {@link Archive#script} that runs in the test's directory.
+    public Command script(String name, Object... arguments) {
+        return Archive.script(name, arguments).in(directory);
+    }
+
+    /// Runs `bin/quorate` in the test's directory.
+    public Command.Outcome quorate(Object... arguments) {
+        return script("quorate", arguments).run();
     }
 
     /// Closes the resource after the test. Resources are closed in reverse order.

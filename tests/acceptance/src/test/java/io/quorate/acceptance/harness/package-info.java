@@ -1,6 +1,6 @@
 /// Runs Quorate and ZooKeeper servers for tests, with real ports, directories and logs.
 ///
-/// A test gets an {@link io.quorate.acceptance.harness.Ensemble} from a {@link io.quorate.acceptance.harness.Stage}
+/// A test gets an {@link io.quorate.acceptance.harness.Ensemble} from a {@link io.quorate.acceptance.harness.Testbed}
 /// and connects any client to it. Each server starts from a `zoo.cfg`. By default it is embedded in the test's JVM,
 /// which costs a fraction of the CPU time. A test of crashes, signals, scripts or JVM options calls {@link
 /// io.quorate.acceptance.harness.Member#asProcess}: Quorate then runs from the archive through `zkServer.sh`, and
@@ -8,7 +8,7 @@
 ///
 /// A test can kill or freeze a server, corrupt its files ({@link io.quorate.acceptance.harness.DataFiles}), fill
 /// its disk ({@link io.quorate.acceptance.harness.Volume}), and cut or slow its connections ({@link
-/// io.quorate.acceptance.harness.Cables}).
+/// io.quorate.acceptance.harness.EnsembleProxies}).
 ///
 /// The package needs `tar`, `bash` and the archive of the module `dist`. It uses only loopback.
 ///

@@ -2,10 +2,8 @@ package io.quorate.acceptance.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Stalls;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,16 +15,13 @@ import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
 
 /// Clients that compete for Curator's mutex. The holder writes its session id to a znode.
-final class CuratorLock implements Application {
+final class CuratorLock extends LockUsers {
     private static final int CLIENTS = 3;
     private static final String LOCK = "/curators-lock";
     private static final String TURNS = "/curators-turns";
 
     private final List<CuratorFramework> clients = new ArrayList<>();
     private final List<Long> sessions = new ArrayList<>();
-    private final List<Worker> workers = new ArrayList<>();
-    private final CriticalSection criticalSection = new CriticalSection();
-    private final Stalls stalls = new Stalls();
     private final AtomicBoolean lost = new AtomicBoolean();
 
     CuratorLock(Ensemble ensemble) throws Exception {
@@ -46,14 +41,14 @@ final class CuratorLock implements Application {
         String _ = clients.getFirst().create().forPath(TURNS, new byte[0]);
         for (CuratorFramework client : clients) {
             var mutex = new InterProcessMutex(client, LOCK);
-            workers.add(new Worker("Curator's lock", stalls, () -> turn(client, mutex)));
+            compete(() -> turn(client, mutex));
         }
     }
 
     private void turn(CuratorFramework client, InterProcessMutex mutex) throws Exception {
         mutex.acquire();
         try {
-            criticalSection.within(() -> {
+            whileHolding(() -> {
                 var _ = client.setData()
                         .forPath(
                                 TURNS,
@@ -74,26 +69,9 @@ final class CuratorLock implements Application {
     }
 
     @Override
-    public int done() {
-        return workers.stream().mapToInt(Worker::done).sum();
-    }
-
-    @Override
-    public Duration takeLongestStall() {
-        return stalls.takeLongest();
-    }
-
-    @Override
     public void throwIfFailed() {
-        workers.forEach(Worker::throwIfFailed);
+        super.throwIfFailed();
         assertThat(lost).as("a session of Curator's is lost").isFalse();
-    }
-
-    @Override
-    public void pause() throws InterruptedException {
-        for (Worker worker : workers) {
-            worker.pause();
-        }
     }
 
     @Override
@@ -109,7 +87,7 @@ final class CuratorLock implements Application {
 
     @Override
     public void close() {
-        workers.forEach(Worker::close);
+        super.close();
         clients.forEach(CuratorFramework::close);
     }
 }

@@ -2,11 +2,10 @@ package io.quorate.acceptance.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Stalls;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.StockClient;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -15,28 +14,24 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 
 /// A simple hand-written lock: the creator of an ephemeral znode holds it, and the others watch the znode. A single
 /// lost watch event would block it.
-final class EphemeralLock implements Application {
+final class EphemeralLock extends LockUsers {
     private static final int CLIENTS = 2;
     private static final String LOCK = "/own-lock";
     private static final int TIMEOUT_SECONDS = 60;
 
     private final List<StockClient> clients = new ArrayList<>();
     private final List<Long> sessions = new ArrayList<>();
-    private final List<Worker> workers = new ArrayList<>();
-    private final CriticalSection criticalSection = new CriticalSection();
-    private final Stalls stalls = new Stalls();
 
     EphemeralLock(Ensemble ensemble) {
         for (int i = 0; i < CLIENTS; i++) {
             StockClient client = StockClient.connect(ensemble.connectString(), Traffic.SESSION_MILLIS);
             clients.add(client);
             sessions.add(client.zk().getSessionId());
-            workers.add(new Worker("own lock " + i, stalls, () -> turn(client)));
+            compete(() -> turn(client));
         }
     }
 
@@ -44,7 +39,7 @@ final class EphemeralLock implements Application {
         while (!acquire(client)) {
             awaitRelease(client);
         }
-        criticalSection.within(() -> {});
+        whileHolding(() -> {});
         release(client);
     }
 
@@ -52,7 +47,7 @@ final class EphemeralLock implements Application {
     private static boolean acquire(StockClient client) throws Exception {
         while (true) {
             try {
-                String _ = client.zk().create(LOCK, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+                client.create(LOCK, CreateMode.EPHEMERAL);
                 return true;
             } catch (KeeperException.NodeExistsException e) {
                 return isMine(client);
@@ -115,27 +110,10 @@ final class EphemeralLock implements Application {
     }
 
     @Override
-    public int done() {
-        return workers.stream().mapToInt(Worker::done).sum();
-    }
-
-    @Override
-    public Duration takeLongestStall() {
-        return stalls.takeLongest();
-    }
-
-    @Override
     public void throwIfFailed() {
-        workers.forEach(Worker::throwIfFailed);
+        super.throwIfFailed();
         for (StockClient client : clients) {
             assertThat(client.events().states()).doesNotContain(KeeperState.Expired);
-        }
-    }
-
-    @Override
-    public void pause() throws InterruptedException {
-        for (Worker worker : workers) {
-            worker.pause();
         }
     }
 
@@ -148,7 +126,7 @@ final class EphemeralLock implements Application {
 
     @Override
     public void close() {
-        workers.forEach(Worker::close);
+        super.close();
         clients.forEach(StockClient::close);
     }
 }

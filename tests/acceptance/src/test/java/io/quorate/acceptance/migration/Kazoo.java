@@ -1,5 +1,6 @@
 package io.quorate.acceptance.migration;
 
+import io.quorate.acceptance.Application;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.InteractiveProcess;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,11 +27,13 @@ final class MigrateCommandTest {
         return testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "1000"));
     }
 
+    private Path plan(Ensemble ensemble) throws IOException {
+        PlanCommands commands = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
+        return commands.plan(testbed.directory().resolve("plan"));
+    }
+
     private Outcome migrate(Object... arguments) {
-        Object[] all = Stream.concat(Stream.of("migrate", "--settle", "1"), Stream.of(arguments))
-                .toArray();
-        return Archive.script("quorate", all)
-                .in(testbed.directory())
+        return testbed.script("quorate", "migrate", "--settle", "1", arguments)
                 .with("ZK_SERVER_HEAP", "192")
                 .with("JMXDISABLE", "true")
                 .run();
@@ -47,9 +47,8 @@ final class MigrateCommandTest {
     @Tag("long")
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
-        Path plan = orders.plan(testbed.directory().resolve("plan"));
-        try (var writing = new Writing(ensemble)) {
+        Path plan = plan(ensemble);
+        try (var writing = Traffic.writers(ensemble)) {
             Member leader = ensemble.leader();
 
             String forth = migrate(plan, "--yes").succeeded();
@@ -74,8 +73,7 @@ final class MigrateCommandTest {
     @Test
     void itStopsWhenAServerDoesNotStartAndRollsBack() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
-        Path plan = orders.plan(testbed.directory().resolve("plan"));
+        Path plan = plan(ensemble);
         assertThat(migrate(plan, "--check").succeeded())
                 .doesNotContain("Nobody has looked")
                 .endsWith("Ready.\n");
@@ -110,8 +108,7 @@ final class MigrateCommandTest {
     @Test
     void nothingIsTouchedIfAConfigurationIsNotSupported() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
-        Path plan = orders.plan(testbed.directory().resolve("plan"));
+        Path plan = plan(ensemble);
         Path config = ensemble.member(2).config();
         Files.writeString(config, Files.readString(config) + "sslQuorum=true\n");
         Outcome refused = migrate(plan, "--yes");
@@ -126,8 +123,7 @@ final class MigrateCommandTest {
     @Test
     void nothingIsTouchedWhileAServerIsAway() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
-        Path plan = orders.plan(testbed.directory().resolve("plan"));
+        Path plan = plan(ensemble);
         ensemble.followers().getFirst().stop();
         Outcome refused = migrate(plan, "--yes");
         assertThat(refused.exitCode()).isEqualTo(1);
@@ -137,21 +133,16 @@ final class MigrateCommandTest {
     @Test
     void serversOfThisMachineAreFoundByTheirConfigurations() throws Exception {
         Ensemble ensemble = threeOfApache().asProcesses().start();
-        Object[] arguments = Stream.concat(
-                        Stream.of("--local", "--yes"),
-                        ensemble.members().stream()
-                                .map(member -> member.config().toAbsolutePath()))
-                .toArray();
+        List<Path> configs = ensemble.members().stream().map(Member::config).toList();
         try {
-            assertThat(migrate(arguments).succeeded()).endsWith("Done: all 3 servers are Quorate.\n");
+            assertThat(migrate("--local", "--yes", configs).succeeded()).endsWith("Done: all 3 servers are Quorate.\n");
             for (Member member : ensemble.members()) {
                 assertThat(isQuorate(member)).isTrue();
             }
         } finally {
             for (Member member : ensemble.members()) {
-                Outcome _ = Archive.script("zkServer.sh", "stop", member.config())
-                        .in(testbed.directory())
-                        .run();
+                Outcome _ =
+                        testbed.script("zkServer.sh", "stop", member.config()).run();
             }
         }
     }

@@ -55,12 +55,8 @@ final class PlanCommands implements AutoCloseable {
                 .collect(Collectors.joining()));
         for (Flavor flavor : List.of(Flavor.APACHE, Flavor.QUORATE)) {
             for (String action : List.of("stop", "start")) {
-                plan.append(flavor.name().toLowerCase(Locale.ROOT))
-                        .append('.')
-                        .append(action)
-                        .append('=')
-                        .append(command(action, flavor))
-                        .append('\n');
+                plan.append("%s.%s=%s\n"
+                        .formatted(flavor.name().toLowerCase(Locale.ROOT), action, command(action, flavor)));
             }
         }
         plan.append("shell=bash -c\nquorate.version=")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -28,8 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// several client libraries. A plain rolling restart comes first, for comparison. `target/rolling-migration.txt`
 /// lists the clients' longest waits; for realistic figures, run with `-Dacceptance.processes=true`.
 final class RollingMigrationTest {
-    private static final Path REPORT =
-            Path.of(System.getProperty("acceptance.directory", "target")).resolve("rolling-migration.txt");
+    private static final Path REPORT = Archive.TARGET.resolve("rolling-migration.txt");
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
@@ -84,9 +84,7 @@ final class RollingMigrationTest {
         board.show(traffic.done() + " times a client succeeded: nothing is lost, no session, no lock, no news");
         Files.write(REPORT, board.table());
         traffic.close();
-        TreeImage last = Agreement.assertSameTrees(ensemble);
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, last);
+        Agreement.stopAndAssertSameData(ensemble);
     }
 
     /// One pass over all servers.

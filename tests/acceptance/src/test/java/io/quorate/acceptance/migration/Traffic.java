@@ -2,7 +2,10 @@ package io.quorate.acceptance.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.Application;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
@@ -14,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs.Ids;
 
 /// All applications that use the ensemble during a migration. Each knows the addresses of all servers.
 final class Traffic implements AutoCloseable {
@@ -33,14 +35,18 @@ final class Traffic implements AutoCloseable {
         // An idle session.
         idle = StockClient.connect(ensemble.connectString(), SESSION_MILLIS);
         idleSession = idle.zk().getSessionId();
-        String _ = idle.zk().create(EPHEMERAL, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        applications.add(new Writing(ensemble));
+        idle.create(EPHEMERAL, CreateMode.EPHEMERAL);
+        applications.add(writers(ensemble));
         applications.add(new EphemeralLock(ensemble));
         applications.add(new Watching(ensemble));
         applications.add(new CuratorLock(ensemble));
         Kazoo kazoo = new Kazoo(ensemble, errorDirectory);
         applications.add(kazoo.writing());
         applications.add(kazoo.locking());
+    }
+
+    static Workload writers(Ensemble ensemble) throws Exception {
+        return new Workload(ensemble, 2, new Workload.Pace(SESSION_MILLIS, Worker.PAUSE));
     }
 
     /// Blocks until every application has made progress.

@@ -2,8 +2,10 @@ package io.quorate.acceptance.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.Application;
 import io.quorate.acceptance.Stalls;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
@@ -40,7 +42,7 @@ final class Watching implements Application {
         watcher = StockClient.connect(ensemble.connectString(), Traffic.SESSION_MILLIS);
         watchingSession = watcher.zk().getSessionId();
         for (String path : List.of(ROOT, VALUE, LIST)) {
-            String _ = changer.zk().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            changer.create(path);
         }
         persistentWatch = new PersistentWatch(watcher, LIST);
         changing = new Worker("changes", new Stalls(), this::change);

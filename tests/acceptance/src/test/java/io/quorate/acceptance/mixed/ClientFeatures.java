@@ -56,11 +56,7 @@ final class ClientFeatures {
     }
 
     /// Two clients, on the same or different servers, and the parent znode for their test.
-    private record ClientPair(ZooKeeper writer, ZooKeeper reader, String root) {
-        void seen(String what, Eventually.Condition condition) {
-            Eventually.holds(what, condition);
-        }
-    }
+    private record ClientPair(ZooKeeper writer, ZooKeeper reader, String root) {}
 
     /// Through each pair of servers one writes and another reads.
     static void exchange(Ensemble ensemble) throws Exception {
@@ -113,13 +109,13 @@ final class ClientFeatures {
         String path = pair.root + "/w";
         assertThat(pair.reader.exists(path, events)).isNull();
         create(pair.writer, path, CreateMode.PERSISTENT);
-        pair.seen("it fires", () -> events.ofZnodes().equals(List.of("NodeCreated " + path)));
+        Eventually.holds("the watch fires", () -> events.ofZnodes().equals(List.of("NodeCreated " + path)));
         assertThat(pair.reader.getChildren(path, events)).isEmpty();
         assertThat(pair.reader.getData(path, events, null)).isEmpty();
         Stat _ = pair.writer.setData(path, new byte[1], 0);
         create(pair.writer, path + "/c", CreateMode.PERSISTENT);
-        pair.seen(
-                "each once",
+        Eventually.holds(
+                "each watch fires once",
                 () -> events.ofZnodes()
                         .equals(List.of(
                                 "NodeCreated " + path, "NodeDataChanged " + path, "NodeChildrenChanged " + path)));
@@ -132,7 +128,7 @@ final class ClientFeatures {
         create(pair.writer, path, CreateMode.PERSISTENT);
         Stat _ = pair.writer.setData(path, new byte[1], 0);
         pair.writer.delete(path, 1);
-        pair.seen(
+        Eventually.holds(
                 "all events arrive",
                 () -> events.ofZnodes()
                         .equals(List.of("NodeCreated " + path, "NodeDataChanged " + path, "NodeDeleted " + path)));
@@ -151,7 +147,7 @@ final class ClientFeatures {
                 zk.updateServerList(next.address());
                 // An idle client would notice its closed socket only at its next ping.
                 zk.exists(path, false, (_, _, _, _) -> {}, null);
-                Eventually.holds("it has moved", () -> next.ask("cons").contains(session));
+                Eventually.holds("the session has moved", () -> next.ask("cons").contains(session));
                 Stat _ = zk.setData(path, new byte[0], moves++);
                 assertThat(zk.exists(path, false).getEphemeralOwner()).isEqualTo(zk.getSessionId());
             }
@@ -163,7 +159,7 @@ final class ClientFeatures {
         for (Member member : ensemble.members()) {
             String path;
             try (StockClient client = StockClient.connect(member)) {
-                path = create(client.zk(), "/ends-", CreateMode.EPHEMERAL_SEQUENTIAL);
+                path = client.create("/ends-", CreateMode.EPHEMERAL_SEQUENTIAL);
             }
             awaitEnd(ensemble, path);
         }
@@ -210,10 +206,10 @@ final class ClientFeatures {
     private static void deleteContainers(Ensemble ensemble) throws Exception {
         for (Member member : ensemble.members()) {
             try (StockClient client = StockClient.connect(member)) {
-                String path = create(client.zk(), "/container-" + member.id(), CreateMode.CONTAINER);
-                create(client.zk(), path + "/child", CreateMode.PERSISTENT);
+                String path = client.create("/container-" + member.id(), CreateMode.CONTAINER);
+                client.create(path + "/child");
                 client.zk().delete(path + "/child", 0);
-                Eventually.holds("it is tidied up", () -> client.zk().exists(path, false) == null);
+                Eventually.holds("the container is deleted", () -> client.zk().exists(path, false) == null);
             }
         }
     }
@@ -224,7 +220,7 @@ final class ClientFeatures {
                 createWithTtl(client.zk(), "/lasts-" + member.id(), 1_000_000);
                 String brief = "/brief-" + member.id();
                 createWithTtl(client.zk(), brief, 300);
-                Eventually.holds("its time is over", () -> client.zk().exists(brief, false) == null);
+                Eventually.holds("the znode expires", () -> client.zk().exists(brief, false) == null);
                 assertThat(client.zk().exists("/lasts-" + member.id(), false)).isNotNull();
             }
         }

@@ -2,6 +2,7 @@ package io.quorate.acceptance.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
@@ -18,20 +19,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks `docs/compatibility.md`: each feature is tested in each applicable column, and the results must match the
 /// page. `-Dcompatibility.write=true` writes the tested cells.
+@ExtendWith(ExtendedTypes.class)
 final class CompatibilityTest {
-    private static final Path PAGE = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
-            .resolve("../../../../../docs/compatibility.md")
-            .normalize();
+    private static final Path PAGE = Archive.CHECKOUT.resolve("docs/compatibility.md");
 
     /// The steps mostly wait, so several run concurrently.
     private static final int AT_ONCE = 2;
@@ -50,17 +49,6 @@ final class CompatibilityTest {
 
     /// The failures by row and column.
     private final Map<String, Throwable> failures = new LinkedHashMap<>();
-
-    /// The tests read data files with ZooKeeper's classes in this JVM.
-    @BeforeAll
-    static void enableExtendedTypes() {
-        ExtendedTypes.setEnabled(true);
-    }
-
-    @AfterAll
-    static void restore() {
-        ExtendedTypes.setEnabled(false);
-    }
 
     @ParameterizedTest
     @EnumSource(names = {"LEADING", "FOLLOWING"})

@@ -102,11 +102,11 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
         assertThat(written.znodes()).containsKey(LASTING);
         try (StockClient client = StockClient.connect(server)) {
             if (damage == Damage.TORN_TAIL) {
-                create(client.zk(), TORN, CreateMode.PERSISTENT);
+                client.create(TORN);
             }
             server.kill();
         }
-        damage(new DataFiles(server.dataDirectory()));
+        damage(server.data());
         server.start(next);
         alone.awaitServing();
         assertThat(written.differences(TreeImage.through(server))).isEmpty();
@@ -114,7 +114,7 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
         goOn(server);
         TreeImage more = TreeImage.through(server);
         server.kill();
-        Agreement.assertFilesMatch(alone, more);
+        Agreement.assertFilesMatch(alone.members(), more);
         server.start(next);
         alone.awaitServing();
     }
@@ -146,7 +146,7 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
             assertThat(zk.getACL("/guarded", null)).hasSize(2);
             Stat _ = zk.setData("/guarded", "h".getBytes(UTF_8), -1);
             int next = zk.exists("/sequence", false).getCversion();
-            assertThat(create(zk, "/sequence/s-", CreateMode.PERSISTENT_SEQUENTIAL))
+            assertThat(client.create("/sequence/s-", CreateMode.PERSISTENT_SEQUENTIAL))
                     .matches("/sequence/s-\\d{10}");
             assertThat(zk.exists("/sequence", false).getCversion()).isEqualTo(next + 1);
         }
@@ -156,22 +156,22 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
         try (StockClient client = StockClient.connect(server)) {
             ZooKeeper zk = client.zk();
             zk.addAuthInfo("digest", "lena:secret".getBytes(UTF_8));
-            create(zk, "/sequence", CreateMode.PERSISTENT);
+            client.create("/sequence");
             for (int i = 0; i < 5; i++) {
-                create(zk, "/sequence/s-", CreateMode.PERSISTENT_SEQUENTIAL);
+                client.create("/sequence/s-", CreateMode.PERSISTENT_SEQUENTIAL);
             }
             zk.delete("/sequence/s-0000000003", -1);
             CreateMode kind = other == Flavor.APACHE_3_4 ? CreateMode.PERSISTENT : CreateMode.CONTAINER;
-            create(zk, "/container", kind);
-            create(zk, "/container/child", CreateMode.PERSISTENT);
-            create(zk, "/gone-with-its-session", CreateMode.EPHEMERAL);
+            client.create("/container", kind);
+            client.create("/container/child");
+            client.create("/gone-with-its-session", CreateMode.EPHEMERAL);
             String _ = zk.create(
                     "/guarded",
                     "g".getBytes(UTF_8),
                     Arrays.asList(
                             new ACL(Perms.READ, new Id("ip", "127.0.0.1")), new ACL(Perms.ALL, new Id("auth", ""))),
                     CreateMode.PERSISTENT);
-            create(zk, "/\u00e4\u4e2d", CreateMode.PERSISTENT);
+            client.create("/\u00e4\u4e2d");
             String _ = zk.create("/null", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             multis(zk, "/multi-");
         }
@@ -193,9 +193,5 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
         for (int i = 0; i < 120; i += 2) {
             zk.delete(prefix + i, 0);
         }
-    }
-
-    private static String create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
-        return zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
     }
 }

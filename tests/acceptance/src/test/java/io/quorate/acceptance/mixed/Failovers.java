@@ -40,7 +40,7 @@ final class Failovers {
     /// Kills two leaders in a row. In a mixed ensemble the second may be of the other flavor.
     static void killLeaders(Ensemble ensemble) throws Exception {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
-            String kept = ClientFeatures.create(client.zk(), "/outlives-leaders", CreateMode.EPHEMERAL);
+            String kept = client.create("/outlives-leaders", CreateMode.EPHEMERAL);
             for (int i = 0; i < 2; i++) {
                 Member leader = ensemble.leader();
                 leader.kill();
@@ -53,7 +53,7 @@ final class Failovers {
 
     private static void restartEach(Ensemble ensemble) throws Exception {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
-            String kept = ClientFeatures.create(client.zk(), "/outlives-servers", CreateMode.EPHEMERAL);
+            String kept = client.create("/outlives-servers", CreateMode.EPHEMERAL);
             for (Member member : ensemble.members()) {
                 member.stop();
                 goesOn(client, kept);
@@ -66,9 +66,8 @@ final class Failovers {
     private static void goesOn(StockClient client, String kept) {
         Eventually.passes("a write goes through", () -> {
             client.awaitConnected();
-            ClientFeatures.create(client.zk(), "/goes-on-", CreateMode.PERSISTENT_SEQUENTIAL);
-            assertThat(client.zk().exists(kept, false).getEphemeralOwner())
-                    .isEqualTo(client.zk().getSessionId());
+            client.create("/goes-on-", CreateMode.PERSISTENT_SEQUENTIAL);
+            client.assertOwns(kept);
         });
     }
 
@@ -85,7 +84,7 @@ final class Failovers {
                     .allMatch(line -> line.equals(MISMATCHES + "0"));
         }
         ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, image);
+        Agreement.assertFilesMatch(ensemble.members(), image);
         Set<Long> digests = new HashSet<>();
         for (Member member : ensemble.members()) {
             digests.add(ApacheReader.restore(member).tree().getTreeDigest());

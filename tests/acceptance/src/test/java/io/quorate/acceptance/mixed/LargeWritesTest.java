@@ -5,17 +5,15 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Eventually;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,15 +31,7 @@ final class LargeWritesTest {
 
     private static void write(Member member, String path, int bytes) throws Exception {
         try (StockClient client = StockClient.connect(member)) {
-            String _ = client.zk().create(path, new byte[bytes], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        }
-    }
-
-    private static void assertAllHave(Ensemble ensemble, String path) throws Exception {
-        for (Member member : ensemble.running()) {
-            try (StockClient client = StockClient.connect(member)) {
-                Eventually.holds(member + " has " + path, () -> client.zk().exists(path, false) != null);
-            }
+            client.create(path, new byte[bytes]);
         }
     }
 
@@ -53,7 +43,7 @@ final class LargeWritesTest {
             }
         }
         write(ensemble.member(1), "/small", 1);
-        assertAllHave(ensemble, "/small");
+        Agreement.awaitOnAllServers(ensemble, "/small");
         assertThat(ensemble.leader().id()).isEqualTo(2);
     }
 
@@ -72,7 +62,7 @@ final class LargeWritesTest {
         Ensemble ensemble = testbed.ensemble(List.of(APACHE, QUORATE, QUORATE), Map.of());
         ensemble.members().forEach(member -> member.setProperty("jute.maxbuffer", "4194304"));
         write(ensemble.startLedBy(2).member(3), "/large", LARGE);
-        assertAllHave(ensemble, "/large");
+        Agreement.awaitOnAllServers(ensemble, "/large");
     }
 
     @Test
@@ -87,6 +77,6 @@ final class LargeWritesTest {
         }
         write(ensemble.member(2), "/second", LARGE);
         ensemble.start();
-        assertAllHave(ensemble, "/second");
+        Agreement.awaitOnAllServers(ensemble, "/second");
     }
 }

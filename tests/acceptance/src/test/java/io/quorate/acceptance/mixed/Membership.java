@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -18,7 +17,6 @@ import io.quorate.harness.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
@@ -28,107 +26,13 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /// Features of membership, vote weights and authentication between servers. Each needs its own ensemble.
 enum Membership {
-    OBSERVERS("observers") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
-            var flavors = new ArrayList<>(three);
-            flavors.add(three.getFirst());
-            return testbed.ensemble(new Ensemble.Plan(flavors, flavors.size(), Set.of(4)), Map.of());
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            observe(ensemble);
-        }
-    },
-    OBSERVER_MASTERS("observers that follow followers") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
-            var flavors = new ArrayList<>(three);
-            // In a mixed ensemble, the observer's flavor differs from that of the followers.
-            flavors.add(three.getLast());
-            return testbed.ensemble(
-                    new Ensemble.Plan(flavors, flavors.size(), Set.of(4)),
-                    Map.of("observerMasterPort", Integer.toString(Ports.reserve(List.of(0)))));
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            assertThat(ensemble.member(4).ask("mntr")).containsPattern("zk_observer_master_id\t[12]");
-            observe(ensemble);
-        }
-    },
-    WEIGHTS("groups and weights") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
-            // The third server is a majority by itself.
-            return testbed.ensemble(
-                    three, Map.of("group.1", "1:2:3", "weight.1", "1", "weight.2", "1", "weight.3", "3"));
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            weigh(ensemble);
-        }
-    },
-    RECONFIG("servers leave and join by `reconfig`") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
-            return testbed.ensemble(
-                    three,
-                    Map.of(
-                            "extendedTypesEnabled",
-                            "true",
-                            "znode.container.checkIntervalMs",
-                            "500",
-                            "admin.enableServer",
-                            "true",
-                            "reconfigEnabled",
-                            "true",
-                            "standaloneEnabled",
-                            "false",
-                            "DigestAuthenticationProvider.superDigest",
-                            DigestAuthenticationProvider.generateDigest(OPERATOR)));
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            reconfigure(ensemble);
-        }
-    },
-    REPLACEMENT("servers are replaced one by one, and back") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
-            return testbed.ensemble(three, Map.of("snapCount", "50"));
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            replace(ensemble);
-        }
-    },
-    TLS("TLS between servers") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
-            return QuorumTls.configure(testbed.ensemble(three, Map.of("sslQuorum", "true")));
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            trust(ensemble);
-        }
-    },
-    SASL("SASL between servers") {
-        @Override
-        Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
-            return QuorumSasl.configure(testbed.ensemble(three, QuorumSasl.REQUIRED));
-        }
-
-        @Override
-        void check(Ensemble ensemble) throws Exception {
-            trust(ensemble);
-        }
-    };
+    OBSERVERS("observers"),
+    OBSERVER_MASTERS("observers that follow followers"),
+    WEIGHTS("groups and weights"),
+    RECONFIG("servers leave and join by `reconfig`"),
+    REPLACEMENT("servers are replaced one by one, and back"),
+    TLS("TLS between servers"),
+    SASL("SASL between servers");
 
     /// The features that are also tested with older releases.
     static final Set<Membership> WITH_EACH_RELEASE = Set.of(REPLACEMENT, TLS, SASL);
@@ -146,9 +50,54 @@ enum Membership {
     }
 
     /// Creates the ensemble without starting it. Server 3 will lead.
-    abstract Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception;
+    Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
+        return switch (this) {
+            case OBSERVERS -> testbed.ensemble(withObserver(three, three.getFirst()), Map.of());
+            // In a mixed ensemble, the observer's flavor differs from that of the followers.
+            case OBSERVER_MASTERS ->
+                testbed.ensemble(
+                        withObserver(three, three.getLast()),
+                        Map.of("observerMasterPort", Integer.toString(Ports.reserve(List.of(0)))));
+            // The third server is a majority by itself.
+            case WEIGHTS ->
+                testbed.ensemble(three, Map.of("group.1", "1:2:3", "weight.1", "1", "weight.2", "1", "weight.3", "3"));
+            case RECONFIG -> testbed.ensemble(three, reconfigurable());
+            case REPLACEMENT -> testbed.ensemble(three, Map.of("snapCount", "50"));
+            case TLS -> QuorumTls.configure(testbed.ensemble(three, Map.of("sslQuorum", "true")));
+            case SASL -> QuorumSasl.configure(testbed.ensemble(three, QuorumSasl.REQUIRED));
+        };
+    }
 
-    abstract void check(Ensemble ensemble) throws Exception;
+    private static Ensemble.Plan withObserver(List<Flavor> three, Flavor observer) {
+        var flavors = new ArrayList<>(three);
+        flavors.add(observer);
+        return new Ensemble.Plan(flavors, flavors.size(), Set.of(4));
+    }
+
+    private static Map<String, String> reconfigurable() throws Exception {
+        return Map.of(
+                "extendedTypesEnabled", "true",
+                "znode.container.checkIntervalMs", "500",
+                "admin.enableServer", "true",
+                "reconfigEnabled", "true",
+                "standaloneEnabled", "false",
+                "DigestAuthenticationProvider.superDigest", DigestAuthenticationProvider.generateDigest(OPERATOR));
+    }
+
+    void check(Ensemble ensemble) throws Exception {
+        switch (this) {
+            case OBSERVERS -> observe(ensemble);
+            case OBSERVER_MASTERS -> {
+                assertThat(ensemble.member(4).ask("mntr")).containsPattern("zk_observer_master_id\t[12]");
+                observe(ensemble);
+            }
+            case WEIGHTS -> weigh(ensemble);
+            case RECONFIG -> reconfigure(ensemble);
+            case REPLACEMENT -> replace(ensemble);
+            case TLS, SASL -> trust(ensemble);
+        }
+        Agreement.stopAndAssertSameData(ensemble);
+    }
 
     private static void observe(Ensemble ensemble) throws Exception {
         Member observer = ensemble.member(4);
@@ -157,9 +106,9 @@ enum Membership {
                 StockClient other = StockClient.connect(ensemble.member(1))) {
             var events = new StockClient.Events();
             assertThat(client.zk().exists("/seen-by-the-observer", events)).isNull();
-            ClientFeatures.create(other.zk(), "/seen-by-the-observer", CreateMode.PERSISTENT);
+            other.create("/seen-by-the-observer");
             Eventually.holds("its watch fires", () -> events.ofZnodes().size() == 1);
-            ClientFeatures.create(client.zk(), "/by-the-observer", CreateMode.EPHEMERAL);
+            client.create("/by-the-observer", CreateMode.EPHEMERAL);
             other.zk().sync("/");
             assertThat(other.zk().exists("/by-the-observer", false).getEphemeralOwner())
                     .isEqualTo(client.zk().getSessionId());
@@ -169,21 +118,18 @@ enum Membership {
             ensemble.member(1).start();
             ensemble.awaitServing();
             try (StockClient writer = StockClient.connect(ensemble.member(2))) {
-                ClientFeatures.create(writer.zk(), "/without-the-observer", CreateMode.PERSISTENT);
+                writer.create("/without-the-observer");
             }
             observer.start();
             ensemble.awaitServing();
         }
         assertThat(observer.mode()).contains(Mode.OBSERVER);
-        agree(ensemble);
     }
 
     private static void weigh(Ensemble ensemble) throws Exception {
         ensemble.member(1).kill();
         ensemble.member(2).kill();
-        try (StockClient client = StockClient.connect(ensemble.member(3))) {
-            ClientFeatures.create(client.zk(), "/heavy", CreateMode.PERSISTENT);
-        }
+        StockClient.createThrough(ensemble.member(3), "/heavy");
         ensemble.start();
         ensemble.member(3).kill();
         // Two of three are no majority any more.
@@ -192,7 +138,6 @@ enum Membership {
                 () -> ensemble.member(1).mode().isEmpty()
                         && ensemble.member(2).mode().isEmpty());
         ensemble.start();
-        agree(ensemble);
     }
 
     /// Each server restarts on its files as the other flavor, and later as its original one.
@@ -201,7 +146,7 @@ enum Membership {
         Flavor leader = first.getLast();
         Flavor follower = first.getFirst();
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
-            String kept = ClientFeatures.create(client.zk(), "/kept", CreateMode.EPHEMERAL);
+            String kept = client.create("/kept", CreateMode.EPHEMERAL);
             for (List<Flavor> next : List.of(List.of(leader, leader, follower), first)) {
                 for (Member member : ensemble.members()) {
                     member.stop();
@@ -210,52 +155,45 @@ enum Membership {
                     Eventually.passes("clients write", () -> {
                         client.awaitConnected();
                         for (int i = 0; i < 20; i++) {
-                            ClientFeatures.create(client.zk(), "/written-", CreateMode.PERSISTENT_SEQUENTIAL);
+                            client.create("/written-", CreateMode.PERSISTENT_SEQUENTIAL);
                         }
                     });
-                    assertThat(client.zk().exists(kept, false).getEphemeralOwner())
-                            .isEqualTo(client.zk().getSessionId());
+                    client.assertOwns(kept);
                 }
             }
         }
-        agree(ensemble);
     }
 
     /// Makes servers of each flavor connect to one another, for elections and as followers.
     private static void trust(Ensemble ensemble) throws Exception {
         ClientFeatures.exchange(ensemble);
         Failovers.killLeaders(ensemble);
-        agree(ensemble);
     }
 
     private static void reconfigure(Ensemble ensemble) throws Exception {
-        var admin = new ZooKeeperAdmin(ensemble.member(2).address(), 30_000, _ -> {});
-        try {
-            leaveAndJoin(ensemble, admin);
-        } finally {
-            admin.close();
+        try (StockClient client = StockClient.connect(ensemble.member(2))) {
+            leaveAndJoin(ensemble, client.admin());
         }
         if (ensemble.members().stream().map(Member::flavor).allMatch(Flavor::reportsDigests)) {
             Digests.agreeAfterLoad(ensemble);
         }
-        agree(ensemble);
     }
 
     private static void leaveAndJoin(Ensemble ensemble, ZooKeeperAdmin admin) throws Exception {
         Member leaving = ensemble.member(1);
         try (StockClient client = StockClient.connect(ensemble.members().subList(1, 3))) {
             admin.addAuthInfo("digest", OPERATOR.getBytes(UTF_8));
-            ClientFeatures.create(client.zk(), "/with-three", CreateMode.PERSISTENT);
+            client.create("/with-three");
             byte[] _ = admin.reconfigure(null, "1", null, -1, new Stat());
             assertThat(servers(client.zk())).isEqualTo(2);
-            ClientFeatures.create(client.zk(), "/with-two", CreateMode.PERSISTENT);
+            client.create("/with-two");
             // Succeeds once the server is synchronized as a non-voting follower.
-            Eventually.passes("it may join", () -> {
+            Eventually.passes("the server is added again", () -> {
                 byte[] _ = admin.reconfigure(leaving.specification("participant"), null, null, -1, new Stat());
             });
             assertThat(servers(client.zk())).isEqualTo(3);
-            Eventually.holds("it has a vote", () -> leaving.mode().equals(Optional.of(Mode.FOLLOWER)));
-            ClientFeatures.create(client.zk(), "/with-three-again", CreateMode.PERSISTENT);
+            leaving.awaitMode(Mode.FOLLOWER);
+            client.create("/with-three-again");
         }
     }
 
@@ -265,11 +203,5 @@ enum Membership {
                 .lines()
                 .filter(line -> line.startsWith("server."))
                 .count();
-    }
-
-    private static void agree(Ensemble ensemble) throws Exception {
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, image);
     }
 }

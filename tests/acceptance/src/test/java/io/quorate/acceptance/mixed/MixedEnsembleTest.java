@@ -8,27 +8,18 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Mixed ensembles that `docs/compatibility.md` has no column for, with either flavor as leader.
+@ExtendWith(ExtendedTypes.class)
 final class MixedEnsembleTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
-
-    /// The tests read data files with ZooKeeper's classes in this JVM.
-    @BeforeAll
-    static void enableExtendedTypes() {
-        ExtendedTypes.setEnabled(true);
-    }
-
-    @AfterAll
-    static void restore() {
-        ExtendedTypes.setEnabled(false);
-    }
 
     /// @param leader the largest id of a majority
     private void everythingWorks(int leader, List<Flavor> flavors) throws Exception {
@@ -47,27 +38,16 @@ final class MixedEnsembleTest {
         everythingWorks(2, List.of(APACHE, QUORATE, QUORATE));
     }
 
-    @Test
+    @ParameterizedTest
     @Tag("long")
-    void fiveServersOfBothWithQuorateLeading() throws Exception {
-        everythingWorks(4, List.of(APACHE, QUORATE, APACHE, QUORATE, APACHE));
-    }
-
-    @Test
-    @Tag("long")
-    void fiveServersOfBothWithApacheLeading() throws Exception {
-        everythingWorks(3, List.of(QUORATE, APACHE, APACHE, QUORATE, QUORATE));
-    }
-
-    @Test
-    @Tag("long")
-    void oneOfQuorateAmongFiveLeads() throws Exception {
-        everythingWorks(5, List.of(APACHE, APACHE, APACHE, APACHE, QUORATE));
-    }
-
-    @Test
-    @Tag("long")
-    void oneOfApacheAmongFiveLeads() throws Exception {
-        everythingWorks(5, List.of(QUORATE, QUORATE, QUORATE, QUORATE, APACHE));
+    @CsvSource({
+        "4, APACHE, QUORATE, APACHE, QUORATE, APACHE",
+        "3, QUORATE, APACHE, APACHE, QUORATE, QUORATE",
+        "5, APACHE, APACHE, APACHE, APACHE, QUORATE",
+        "5, QUORATE, QUORATE, QUORATE, QUORATE, APACHE"
+    })
+    void fiveServersOfBoth(int leader, Flavor one, Flavor two, Flavor three, Flavor four, Flavor five)
+            throws Exception {
+        everythingWorks(leader, List.of(one, two, three, four, five));
     }
 }

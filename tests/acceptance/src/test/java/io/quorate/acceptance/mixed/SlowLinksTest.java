@@ -13,9 +13,6 @@ import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,7 +34,7 @@ final class SlowLinksTest {
     /// @param breaks whether its link breaks once, in the middle of the snapshot
     /// @return the leader
     private Member joins(List<Flavor> flavors, boolean breaks) throws Exception {
-        Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors, flavors.size(), Set.of()), SETTINGS);
+        Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors), SETTINGS);
         Member leader = ensemble.member(2);
         Member joining = ensemble.member(3);
         ensemble.member(1).start();
@@ -46,8 +43,7 @@ final class SlowLinksTest {
         assertThat(ensemble.leader()).isEqualTo(leader);
         try (StockClient client = StockClient.connect(leader)) {
             for (int i = 0; i < ZNODES; i++) {
-                String _ = client.zk()
-                        .create("/large-" + i, new byte[ZNODE_BYTES], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                client.create("/large-" + i, new byte[ZNODE_BYTES]);
             }
         }
 
@@ -58,7 +54,7 @@ final class SlowLinksTest {
                     "the snapshot has begun",
                     () -> String.join("", joining.logLines()).contains("synchronization - snap"));
             Eventually.stays(
-                    "it takes a while",
+                    "the transfer is still in progress",
                     Duration.ofSeconds(1),
                     () -> joining.mode().isEmpty());
             ensemble.proxies().resetMidMessage(leader, joining);

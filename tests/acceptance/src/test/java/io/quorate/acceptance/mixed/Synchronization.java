@@ -5,20 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.Flood;
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.UncommittedTxn;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Eventually;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 
 /// How a leader synchronizes a learner that is ahead or behind. Servers 1 and 2 have the leader's flavor, and
 /// server 3 the learner's. Server 3 leads at first, so that it can log an uncommitted txn.
@@ -41,7 +35,6 @@ final class Synchronization {
 
     private final Ensemble ensemble;
     private final Member learner;
-    private int linesRead;
 
     private Synchronization(Ensemble ensemble) {
         this.ensemble = ensemble;
@@ -71,56 +64,22 @@ final class Synchronization {
             Flood.create(client.zk(), "/until-logs-have-rolled", UNTIL_LOGS_HAVE_ROLLED);
             kinds.put(ALL, comeBack());
         }
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        assertThat(image.znodes()).containsKey("/committed").doesNotContainKey("/ghost");
-        ensemble.stop();
-        Agreement.assertFilesMatch(ensemble, image);
+        TreeImage image = Agreement.stopAndAssertSameData(ensemble);
+        assertThat(image.znodes()).containsKey("/committed").doesNotContainKey(UncommittedTxn.PATH);
         return kinds;
     }
 
     private String ahead() throws Exception {
-        List<Member> others = ensemble.followers();
-        try (StockClient client = StockClient.connect(learner)) {
-            create(client, "/committed");
-            TreeImage _ = Agreement.assertSameTrees(ensemble);
-            // The leader logs the next proposal, but gets no ACK.
-            others.forEach(Member::freeze);
-            client.zk()
-                    .create(
-                            "/ghost",
-                            new byte[0],
-                            Ids.OPEN_ACL_UNSAFE,
-                            CreateMode.PERSISTENT,
-                            (_, _, _, _) -> {},
-                            null);
-            Eventually.holds("the leader has logged it", () -> logContains("/ghost"));
-            learner.kill();
-            // The proposal is still in the followers' socket buffers, and is lost with them.
-            others.forEach(Member::kill);
-        }
-        ensemble.members().forEach(Member::embed);
-        others.forEach(Member::start);
+        StockClient.createThrough(learner, "/committed");
+        TreeImage _ = Agreement.assertSameTrees(ensemble);
+        UncommittedTxn.leaveAtLeader(ensemble);
         // No client connects yet: once the new epoch has txns, a leader would not choose TRUNC.
-        ensemble.awaitServing();
         return comeBack();
-    }
-
-    private static void create(StockClient client, String path) throws Exception {
-        String _ = ClientFeatures.create(client.zk(), path, CreateMode.PERSISTENT);
-    }
-
-    private boolean logContains(String text) throws Exception {
-        for (Path file : new DataFiles(learner.dataDirectory()).logs()) {
-            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /// Starts the learner, checks its data and returns the kind of synchronization.
     private String comeBack() throws Exception {
-        linesRead = learner.logLines().size();
+        int linesRead = learner.logLines().size();
         learner.start();
         ensemble.awaitServing();
         TreeImage _ = Agreement.assertSameTrees(ensemble);

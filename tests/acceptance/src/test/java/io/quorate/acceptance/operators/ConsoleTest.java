@@ -2,20 +2,15 @@ package io.quorate.acceptance.operators;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,18 +51,11 @@ final class ConsoleTest {
                 .toList());
         Path log = testbed.directory().resolve("up.log");
         Path token = Files.writeString(testbed.directory().resolve("token"), TOKEN);
-        up = Flavor.withTestJvmFlags(Command.of(
-                        Archive.unpackedOnce().resolve("bin/quorate").toString(),
-                        "up",
-                        "--data",
-                        testbed.directory().resolve("data").toString(),
-                        "--port",
-                        Integer.toString(port)))
+        up = testbed.script("quorate", "up", "--data", testbed.directory().resolve("data"), "--port", port)
                 .with(
                         "JDK_JAVA_OPTIONS",
                         "-Dzookeeper.console.changes=true -Dreadonlymode.enabled=true -Dzookeeper.admin.tokenPath="
                                 + token)
-                .in(testbed.directory())
                 .startWithLog(log);
         Eventually.holds("the ensemble serves", () -> Files.readString(log).contains("Clients are served."));
     }
@@ -76,10 +64,6 @@ final class ConsoleTest {
     static void stop() throws Exception {
         up.destroy();
         assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
-    }
-
-    private String url() {
-        return "http://127.0.0.1:" + (port + ADMIN_PORTS);
     }
 
     /// A failure leaves a screenshot here. With -Dconsole.pictures=DIR, every page does.
@@ -138,15 +122,10 @@ final class ConsoleTest {
     /// anything.
     @Test
     void crossSiteRequestsAreRejected() throws Exception {
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            URI znode = URI.create(url() + "/console/api/znode?path=/zookeeper");
-            HttpRequest change = HttpRequest.newBuilder(znode)
-                    .header("Authorization", "Bearer " + TOKEN)
-                    .PUT(HttpRequest.BodyPublishers.ofString("x"))
-                    .build();
-            assertThat(client.send(change, HttpResponse.BodyHandlers.ofString()).statusCode())
-                    .isEqualTo(403);
-        }
+        HttpRequest.Builder change = Http.request(port + ADMIN_PORTS, "/console/api/znode?path=/zookeeper")
+                .header("Authorization", "Bearer " + TOKEN)
+                .PUT(HttpRequest.BodyPublishers.ofString("x"));
+        assertThat(Http.send(change).statusCode()).isEqualTo(403);
         // DNS rebinding. Java's HTTP client does not allow a false Host header.
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port + ADMIN_PORTS)) {
             socket.getOutputStream()

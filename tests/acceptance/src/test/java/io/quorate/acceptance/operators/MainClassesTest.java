@@ -19,9 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// ZooKeeper's main classes, started by name with `lib/*` on the class path, as harnesses, charts and runbooks do.
 final class MainClassesTest {
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
     @RegisterExtension
     static final Testbed testbed = new Testbed();
 
@@ -37,8 +34,8 @@ final class MainClassesTest {
     }
 
     private static Command.Outcome run(String classPath, String main, String... arguments) {
-        var words =
-                new ArrayList<>(List.of(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, main));
+        var words = new ArrayList<>(
+                List.of(Archive.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, main));
         words.addAll(List.of(arguments));
         return Command.of(words).in(testbed.directory()).run();
     }
@@ -47,7 +44,7 @@ final class MainClassesTest {
     void kazoosHarnessStartsOurServers() {
         List<Integer> distances = List.of(0, 1, 2, 3, 10, 11, 12, 13, 20, 21, 22, 23);
         Command.Outcome outcome = Programs.inPython("kazoo_harness.py")
-                .with("PATH", Path.of(JAVA).getParent() + ":" + System.getenv("PATH"))
+                .with("PATH", Path.of(Archive.JAVA).getParent() + ":" + System.getenv("PATH"))
                 .with("ZOOKEEPER_VERSION", "3.9.6")
                 .with("ZOOKEEPER_CLASSPATH", ours())
                 .with("ZOOKEEPER_PORT_OFFSET", Integer.toString(Ports.reserve(distances)))
@@ -74,7 +71,7 @@ final class MainClassesTest {
                         "bash",
                         "-c",
                         "exec \"$0\" $SERVER_JVMFLAGS -Dzookeeper.admin.enableServer=false -cp \"$@\"",
-                        JAVA,
+                        Archive.JAVA,
                         ours(),
                         "org.apache.zookeeper.server.ZooKeeperServerMain",
                         port,
@@ -82,7 +79,7 @@ final class MainClassesTest {
                 .startWithLog(testbed.directory().resolve("server.log"));
         try {
             Eventually.holds(
-                    "it serves",
+                    "the server serves",
                     () -> FourLetterWord.ask(Integer.parseInt(port), "srvr").contains("Mode: "));
             Eventually.holds(
                     "the tool gets the reply",

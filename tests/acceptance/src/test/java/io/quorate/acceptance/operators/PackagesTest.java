@@ -23,7 +23,7 @@ final class PackagesTest {
     final Testbed testbed = new Testbed();
 
     private Path packaged(String kind) throws IOException {
-        Path built = Path.of(System.getProperty("acceptance.archive", ""));
+        Path built = Archive.file();
         Path archive = Files.copy(built, testbed.directory().resolve(built.getFileName()));
         return Path.of(Command.of(Path.of("../../dist/packages").toRealPath().toString(), kind, archive.toString())
                 // The jars are compressed already, and xz would take most of the time.
@@ -50,7 +50,8 @@ final class PackagesTest {
                 .in(testbed.directory())
                 .startWithLog(testbed.directory().resolve("server.log"));
         try {
-            Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
+            Eventually.holds(
+                    "the server serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
             assertThat(testbed.directory().resolve("server.log"))
                     .content()
                     .containsPattern("(?m)^\\{.*\"myid\":\"0\".*Reading configuration from");
@@ -64,10 +65,7 @@ final class PackagesTest {
     @Tag("long")
     void anArchiveMayBringItsOwnJava() throws Exception {
         Path archive = packaged("java");
-        String _ = Command.of("tar", "-xzf", archive.toString())
-                .in(testbed.directory())
-                .run()
-                .succeeded();
+        Archive.extract(archive, testbed.directory());
         Path home = testbed.directory().resolve(archive.getFileName().toString().replaceFirst("-with-java.*", ""));
         assertThat(Command.of(home.resolve("bin/zkServer.sh").toString(), "print-cmd")
                         .with("JAVA_HOME", "")
@@ -133,7 +131,8 @@ final class PackagesTest {
                 "clientPort=" + port + "\ndataDir=" + home.resolve("data") + "\nadmin.enableServer=false\n");
         Process server = service.startWithLog(testbed.directory().resolve("server.log"));
         try {
-            Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
+            Eventually.holds(
+                    "the server serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
         } finally {
             server.destroy();
         }

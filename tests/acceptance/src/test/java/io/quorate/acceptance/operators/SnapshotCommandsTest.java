@@ -23,7 +23,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SnapshotCommandsTest {
     private static final Map<String, String> SETTINGS =
             Map.of("admin.enableServer", "true", "admin.rateLimiterIntervalInMS", "0");
+    private static final byte[] DATA = {1};
     private static final String ALICE = "digest alice:wonder";
 
     @RegisterExtension
@@ -65,7 +65,7 @@ final class SnapshotCommandsTest {
         for (int i = 0; i < more.length; i += 2) {
             settings.put(more[i], more[i + 1]);
         }
-        Member member = testbed.ensemble(List.of(flavor), settings).start().member(1);
+        Member member = testbed.standalone(flavor, settings);
         member.awaitAdminServer();
         return member;
     }
@@ -97,10 +97,6 @@ final class SnapshotCommandsTest {
 
     private static String text(HttpResponse<byte[]> answer) {
         return new String(answer.body(), 0, Math.min(answer.body().length, 1000), StandardCharsets.UTF_8);
-    }
-
-    private static void create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
-        String _ = zk.create(path, new byte[] {1}, Ids.OPEN_ACL_UNSAFE, mode);
     }
 
     private static boolean isGone(ZooKeeper zk, String path) throws Exception {
@@ -146,9 +142,9 @@ final class SnapshotCommandsTest {
     void compressedSnapshotsAreRestoredAsWell(String method) throws Exception {
         Member server = alone(QUORATE, "snapshot.compression.method", method);
         try (StockClient client = StockClient.connect(server)) {
-            create(client.zk(), "/kept", CreateMode.PERSISTENT);
+            client.create("/kept", DATA);
             byte[] snapshot = snapshot(server);
-            create(client.zk(), "/lost", CreateMode.PERSISTENT);
+            client.create("/lost", DATA);
             assertThat(restore(server, snapshot).statusCode()).isEqualTo(200);
         }
         assertThat(TreeImage.through(server).znodes()).containsKey("/kept").doesNotContainKey("/lost");
@@ -159,16 +155,16 @@ final class SnapshotCommandsTest {
         Member server = alone(QUORATE);
         try (StockClient client = StockClient.connect(server)) {
             ZooKeeper zk = client.zk();
-            create(zk, "/here", CreateMode.EPHEMERAL);
+            client.create("/here", CreateMode.EPHEMERAL);
             long session = zk.getSessionId();
             byte[] snapshot = snapshot(server);
-            create(zk, "/lost", CreateMode.PERSISTENT);
+            client.create("/lost", DATA);
             assertThat(restore(server, snapshot).statusCode()).isEqualTo(200);
 
             Eventually.holds("the client is back, and sees the older state", () -> isGone(zk, "/lost"));
             assertThat(zk.getSessionId()).isEqualTo(session);
             assertThat(zk.exists("/here", false).getEphemeralOwner()).isEqualTo(session);
-            create(zk, "/next", CreateMode.PERSISTENT);
+            client.create("/next", DATA);
         }
         Eventually.holds(
                 "the znode goes with its session",
@@ -182,7 +178,7 @@ final class SnapshotCommandsTest {
         try (StockClient client = StockClient.connect(server)) {
             Flood.create(client.zk(), "/flood", 100);
             snapshot = snapshot(server);
-            create(client.zk(), "/since", CreateMode.PERSISTENT);
+            client.create("/since", DATA);
         }
         TreeImage image = TreeImage.through(server);
         byte[] flipped = snapshot.clone();
@@ -269,14 +265,13 @@ final class SnapshotCommandsTest {
 
     @Test
     void anEnsembleIsRestoredThroughItsLeaderWithForce() throws Exception {
-        Ensemble ensemble =
-                testbed.ensemble(Collections.nCopies(3, QUORATE), SETTINGS).start();
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
         ensemble.members().forEach(Member::awaitAdminServer);
         byte[] snapshot;
         try (StockClient client = StockClient.connect(ensemble)) {
-            create(client.zk(), "/kept", CreateMode.PERSISTENT);
+            client.create("/kept", DATA);
             snapshot = snapshot(ensemble.followers().getFirst());
-            create(client.zk(), "/lost", CreateMode.PERSISTENT);
+            client.create("/lost", DATA);
         }
         assertThat(restore(ensemble.leader(), snapshot).statusCode()).isEqualTo(409);
         HttpRequest.BodyPublisher body = BodyPublishers.ofByteArray(snapshot);

@@ -54,10 +54,12 @@ final class CreateModes {
             create(zk, root + "/container/c", CreateMode.PERSISTENT);
             zk.delete(root + "/container/c", -1);
             create(zk, root + "/ttl", CreateMode.PERSISTENT_WITH_TTL);
-            Eventually.holds("they go", () -> !isThere(zk, root + "/container") && !isThere(zk, root + "/ttl"));
+            Eventually.holds(
+                    "the container and the TTL znode are deleted",
+                    () -> !isThere(zk, root + "/container") && !isThere(zk, root + "/ttl"));
             // Znodes that were due at the same time may go a moment later, but before one that is created now.
             create(zk, root + "/later", CreateMode.PERSISTENT_WITH_TTL);
-            Eventually.holds("the later one goes", () -> !isThere(zk, root + "/later"));
+            Eventually.holds("the later TTL znode is deleted", () -> !isThere(zk, root + "/later"));
             return after(isThere(zk, used), isThere(zk, unused)) + number;
         }
     }

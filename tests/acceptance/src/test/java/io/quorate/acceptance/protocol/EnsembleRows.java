@@ -6,13 +6,11 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
-import java.util.Collections;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper.States;
 
 /// The rows that need an ensemble of two: local sessions, and read-only mode after one server is killed.
@@ -34,8 +32,8 @@ record EnsembleRows(Row onLocalSession, ServerPair survivors) {
     }
 
     private static Ensemble two(Testbed testbed, Flavor flavor) {
-        Ensemble ensemble = testbed.ensemble(
-                Collections.nCopies(2, flavor), Map.of("localSessionsEnabled", "true", "readonlymode.enabled", "true"));
+        Ensemble ensemble =
+                testbed.ensemble(2, flavor, Map.of("localSessionsEnabled", "true", "readonlymode.enabled", "true"));
         // Apache's server takes the latter as a system property only.
         ensemble.members().forEach(member -> member.setProperty("readonlymode.enabled", "true"));
         return ensemble.start();
@@ -62,7 +60,7 @@ record EnsembleRows(Row onLocalSession, ServerPair survivors) {
     private static StockClient reader(Member server) {
         StockClient client = StockClient.readOnlyAllowed(server.address(), TIMEOUT_MILLIS);
         Eventually.holds(
-                server + " lets read",
+                server + " serves read-only clients",
                 () -> client.zk().getState() == States.CONNECTEDREADONLY
                         && client.events().states().contains(KeeperState.ConnectedReadOnly));
         return client;
@@ -70,7 +68,7 @@ record EnsembleRows(Row onLocalSession, ServerPair survivors) {
 
     private static String created(StockClient client, CreateMode mode) throws InterruptedException {
         try {
-            return "done: " + client.zk().create("/left", new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
+            return "done: " + client.create("/left", mode);
         } catch (KeeperException e) {
             return RawClient.error(e.code().intValue());
         }

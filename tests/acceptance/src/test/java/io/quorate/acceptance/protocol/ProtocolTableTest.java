@@ -2,6 +2,7 @@ package io.quorate.acceptance.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
 import java.nio.file.Files;
@@ -19,9 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `docs/protocol.md` matches the behavior of both servers. `-Dprotocol.write=true` writes the page.
 final class ProtocolTableTest {
-    private static final Path PAGE = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
-            .resolve("../../../../../docs/protocol.md")
-            .normalize();
+    private static final Path PAGE = Archive.CHECKOUT.resolve("docs/protocol.md");
 
     private static final Map<String, String> SETTINGS = Map.of(
             "extendedTypesEnabled",
@@ -55,9 +54,7 @@ final class ProtocolTableTest {
     }
 
     private ServerPair pair(Map<String, String> apaches, Map<String, String> ours) {
-        return new ServerPair(
-                testbed.ensemble(List.of(Flavor.APACHE), apaches).start().member(1),
-                testbed.ensemble(List.of(Flavor.QUORATE), ours).start().member(1));
+        return new ServerPair(testbed.standalone(Flavor.APACHE, apaches), testbed.standalone(Flavor.QUORATE, ours));
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.quorate.acceptance.protocol;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -9,13 +12,7 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ClientCodec.ReplyFrame;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.SocketException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -23,25 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class RawClient implements AutoCloseable {
     static final String SUCCESS = "yes";
 
-    private static final int PATIENCE_MILLIS = 20_000;
     private static final int TIMEOUT_MILLIS = 20_000;
 
-    private final Socket socket;
-    private final DataInputStream in;
-    private final DataOutputStream out;
+    private final FrameConnection connection;
     private int xid;
 
     RawClient(Member server) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(PATIENCE_MILLIS);
-        in = new DataInputStream(socket.getInputStream());
-        out = new DataOutputStream(socket.getOutputStream());
-        JuteWriter handshake = new JuteWriter();
-        ClientCodec.writeConnectRequest(
-                new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[16], true, false), handshake);
-        send(handshake);
-        byte[] _ = frame();
+        connection = new FrameConnection(server.clientPort(), TIMEOUT_MILLIS);
+        connection.send(new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[16], true, false));
+        assertThat(connection.receive()).as("the reply to the handshake").isNotNull();
     }
 
     /// The answer to a request; null if the connection was closed instead.
@@ -54,16 +41,14 @@ final class RawClient implements AutoCloseable {
         };
         JuteWriter frameWriter = new JuteWriter();
         ClientCodec.writeRequest(number, request, frameWriter);
-        try {
-            send(frameWriter);
-            ReplyFrame reply = ClientCodec.readReply(frame());
-            while (reply.xid() == ClientCodec.NOTIFICATION_XID) {
-                reply = ClientCodec.readReply(frame());
+        connection.send(frameWriter);
+        for (byte[] frame = connection.receive(); frame != null; frame = connection.receive()) {
+            ReplyFrame reply = ClientCodec.readReply(frame);
+            if (reply.xid() != ClientCodec.NOTIFICATION_XID) {
+                return reply;
             }
-            return reply;
-        } catch (EOFException | SocketException e) {
-            return null;
         }
+        return null;
     }
 
     /// The reply as text: `yes`, or the error and whether the connection was closed after it.
@@ -90,21 +75,8 @@ final class RawClient implements AutoCloseable {
         return late == null || ask(new Request.Bare(OpCode.PING)) == null;
     }
 
-    private void send(JuteWriter frameWriter) throws IOException {
-        byte[] frame = frameWriter.toByteArray();
-        out.writeInt(frame.length);
-        out.write(frame);
-        out.flush();
-    }
-
-    private byte[] frame() throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        return frame;
-    }
-
     @Override
     public void close() throws IOException {
-        socket.close();
+        connection.close();
     }
 }

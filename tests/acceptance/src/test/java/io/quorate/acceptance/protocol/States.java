@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -59,11 +58,7 @@ final class States {
     /// Another client closes the session.
     private static String expired(Member server) {
         try (StockClient client = StockClient.connect(server)) {
-            try (StockClient other = StockClient.attach(
-                    server.address(),
-                    20_000,
-                    client.zk().getSessionId(),
-                    client.zk().getSessionPasswd())) {
+            try (StockClient other = client.attachAt(server)) {
                 other.awaitConnected();
             }
             return seen(client, KeeperState.Expired);
@@ -73,18 +68,14 @@ final class States {
     /// Another client takes over the session.
     private static String disconnected(Member server) {
         try (StockClient client = StockClient.connect(server);
-                StockClient other = StockClient.attach(
-                        server.address(),
-                        20_000,
-                        client.zk().getSessionId(),
-                        client.zk().getSessionPasswd())) {
+                StockClient other = client.attachAt(server)) {
             other.awaitConnected();
             return seen(client, KeeperState.Disconnected);
         }
     }
 
     private static String seen(StockClient client, KeeperState state) {
-        Eventually.holds(state + " is told", () -> client.events().states().contains(state));
+        client.awaitEvent(state);
         return RawClient.SUCCESS;
     }
 }

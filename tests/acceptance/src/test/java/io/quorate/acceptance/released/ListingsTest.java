@@ -2,6 +2,8 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Javac;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,19 +32,7 @@ final class ListingsTest {
         Path classes = Files.createDirectories(directory.resolve(name));
         Path first = Files.writeString(classes.resolve("Door.java"), "package io.quorate.client;" + client);
         Path second = Files.writeString(classes.resolve("Behind.java"), "package io.quorate.model;" + behind);
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-proc:none",
-                                "-cp",
-                                classes.toString(),
-                                "-d",
-                                classes.toString(),
-                                first.toString(),
-                                second.toString()))
-                .isZero();
+        Javac.compile("-cp", classes, "-d", classes, first, second);
         return ApiListing.of(List.of(classes));
     }
 
@@ -126,7 +115,7 @@ final class ListingsTest {
     /// So the next release is recorded with all of them.
     @Test
     void everyRouteThatTheConsolesPagesUseIsRequested() throws IOException {
-        Path pages = Release.QUERIES.folder().resolve("../../../../../cli/console/src/main/resources/console");
+        Path pages = Archive.CHECKOUT.resolve("cli/console/src/main/resources/console");
         List<MatchResult> routes = new ArrayList<>();
         try (Stream<Path> files = Files.walk(pages)) {
             for (Path script :

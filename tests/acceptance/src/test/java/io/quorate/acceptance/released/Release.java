@@ -18,10 +18,7 @@ import java.util.stream.Stream;
 
 /// The recorded files of one release.
 record Release(Path folder) {
-    private static final Path FOLDERS = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
-            .toAbsolutePath()
-            .resolve("../../released")
-            .normalize();
+    private static final Path FOLDERS = Archive.CHECKOUT.resolve("tests/acceptance/src/released");
 
     private static final String PROGRAM = "program.jar";
     private static final String CONFLICTS = "conflicts.txt";
@@ -55,11 +52,7 @@ record Release(Path folder) {
 
     /// Unpacks a recorded archive.
     Path unpack(String archive, Path directory) throws IOException {
-        Files.createDirectories(directory);
-        String _ = Command.of("tar", "-xzf", file(archive).toString())
-                .in(directory)
-                .run()
-                .succeeded();
+        Archive.extract(file(archive), directory);
         return directory;
     }
 
@@ -88,7 +81,7 @@ record Release(Path folder) {
                 "bash",
                 "-c",
                 "exec \"$0\" $SERVER_JVMFLAGS -Xmx192m --enable-native-access=ALL-UNNAMED -Xlog:aot=off \"$@\"",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Archive.JAVA,
                 "-XX:AOTCache=" + lib.resolve("quorate.aot"),
                 "-cp",
                 String.join(":", jars) + moreJars,

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /// Every type and member that programs could reach in a release, compared with the packed jars and the test kit.
 final class ReleasedApiTest {
-    private static final Path TEST_KIT = Release.QUERIES.folder().resolve("../../../../../testkit/api/target/classes");
+    private static final Path TEST_KIT = Archive.CHECKOUT.resolve("testkit/api/target/classes");
 
     @Test
     void nothingIsGoneOrRestricted() throws IOException {

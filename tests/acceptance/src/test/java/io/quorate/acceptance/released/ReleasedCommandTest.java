@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -62,16 +61,11 @@ final class ReleasedCommandTest {
                 .doesNotContain("\"bytes\"", "\"config\"");
 
         String znode = "/console/api/znode?path=/app/config";
-        URI uri = URI.create("http://127.0.0.1:" + server.adminPort() + znode + "&acl=world:anyone:ra,ip:127.0.0.1:w");
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(uri)
-                            .header("X-Quorate-Console", "1")
-                            .PUT(HttpRequest.BodyPublishers.noBody())
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
-            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        }
+        HttpResponse<String> response =
+                Http.send(Http.request(server.adminPort(), znode + "&acl=world:anyone:ra,ip:127.0.0.1:w")
+                        .header("X-Quorate-Console", "1")
+                        .PUT(HttpRequest.BodyPublishers.noBody()));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(server.page(znode)).contains("colour=blue", "\"world:anyone:ra\"", "\"ip:127.0.0.1:w\"");
     }
 

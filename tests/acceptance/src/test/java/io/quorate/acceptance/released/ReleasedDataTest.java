@@ -2,12 +2,11 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ final class ReleasedDataTest {
     private static void expectNames(Release release, ReleasedServer server) {
         var listing = new ServerListing(server.clientPort(), server.adminPort(), Release.QUERIES);
         Eventually.passes(
-                server + " tells all that " + release + " did",
+                server + " reports all names that " + release + " reported",
                 () -> release.expectKept(release.reportedNames(server.awaitMode()), listing.ask()));
     }
 
@@ -162,16 +161,11 @@ final class ReleasedDataTest {
         assertThat(server.awaitMode()).isEqualTo("standalone");
         expectZnodes("ensemble.txt", release, server);
 
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.adminPort() + "/commands/restore"))
-                            .header("Authorization", "digest user:password")
-                            .POST(HttpRequest.BodyPublishers.ofFile(release.file("snapshot")))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
-            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-            release.expectKept(release.lines("restore.txt"), JsonFields.of("POST /commands/restore", response.body()));
-        }
+        HttpResponse<String> response = Http.send(Http.request(server.adminPort(), "/commands/restore")
+                .header("Authorization", "digest user:password")
+                .POST(HttpRequest.BodyPublishers.ofFile(release.file("snapshot"))));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        release.expectKept(release.lines("restore.txt"), JsonFields.of("POST /commands/restore", response.body()));
         expectZnodes("snapshot.txt", release, server);
     }
 }

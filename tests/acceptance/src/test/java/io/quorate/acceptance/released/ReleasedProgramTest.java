@@ -3,9 +3,8 @@ package io.quorate.acceptance.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Javac;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,36 +85,13 @@ final class ReleasedProgramTest {
         }
         Path source = Release.QUERIES.folder().resolve("WatchwordScheme.java");
 
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-proc:none",
-                                "-nowarn",
-                                "-d",
-                                testbed.directory().toString(),
-                                "-cp",
-                                jar.toString(),
-                                source.toString()))
-                .isZero();
+        Javac.compile("-d", testbed.directory(), "-cp", jar, source);
         // A copy would put its classes on `lib/*` twice.
         assertThat(jar.toRealPath()).hasFileName("quorate-" + jar.getFileName());
     }
 
     private String explained(Options command) {
         return HELP.computeIfAbsent(
-                command.words(),
-                words -> quorate(Stream.concat(words.stream(), Stream.of("--help"))
-                                .toArray(String[]::new))
-                        .succeeded());
-    }
-
-    private Outcome quorate(String... words) {
-        String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.withTestJvmFlags(Command.of(
-                        Stream.concat(Stream.of(command), Stream.of(words)).toList()))
-                .in(testbed.directory())
-                .run();
+                command.words(), words -> testbed.quorate(words, "--help").succeeded());
     }
 }

@@ -1,17 +1,16 @@
 package io.quorate.acceptance.released;
 
+import io.quorate.acceptance.harness.Http;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
+import io.quorate.harness.Srvr;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -71,15 +70,8 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
         return "127.0.0.1:" + clientPort;
     }
 
-    String ask(String word) throws IOException {
-        return FourLetterWord.ask(clientPort, word);
-    }
-
     String page(String path) throws IOException {
-        try (InputStream in =
-                URI.create("http://127.0.0.1:" + adminPort + path).toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return Http.page(adminPort, path);
     }
 
     /// Blocks until it serves clients; returns its role.
@@ -88,11 +80,7 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
             if (!process.isAlive()) {
                 return Optional.of("ended: " + Files.readString(directory.resolve("server.log")));
             }
-            return ask("srvr")
-                    .lines()
-                    .filter(line -> line.startsWith("Mode: "))
-                    .map(line -> line.substring("Mode: ".length()))
-                    .findFirst();
+            return Srvr.ask(clientPort).map(srvr -> srvr.mode().name().toLowerCase(Locale.ROOT));
         });
     }
 

@@ -2,6 +2,7 @@ package io.quorate.acceptance.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
@@ -16,10 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// `./quorate` in a checkout, with stand-ins for Maven and for Java, which prints its arguments.
 final class CheckoutTest {
-    private static final Path SOURCES = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
-            .resolve("../../../../..")
-            .normalize();
-
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
@@ -28,7 +25,7 @@ final class CheckoutTest {
         Files.createDirectories(root.resolve("dist/src/main/bin"));
         for (String file :
                 List.of("quorate", "dist/build.sh", "dist/src/main/bin/java.sh", "dist/src/main/bin/quorate")) {
-            Files.copy(SOURCES.resolve(file), root.resolve(file));
+            Files.copy(Archive.CHECKOUT.resolve(file), root.resolve(file));
         }
         Files.createFile(root.resolve("pom.xml"));
         Files.createDirectories(testbed.directory().resolve("java/bin"));

@@ -2,12 +2,12 @@ package io.quorate.acceptance.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,9 +52,8 @@ final class FoldersTest {
 
     @Test
     void allScriptsWorkInAFolderOfAnyName() throws IOException {
-        var archive = Path.of(System.getProperty("acceptance.archive", ""));
         String said = Flavor.withTestJvmFlags(Command.of("bash", "-c", ALL_SCRIPTS))
-                .with("ARCHIVE", archive.toAbsolutePath().toString())
+                .with("ARCHIVE", Archive.file().toAbsolutePath().toString())
                 .with("PORTS", Integer.toString(Ports.reserve(List.of(0, 1, 2))))
                 .in(testbed.directory())
                 .run()

@@ -3,8 +3,6 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
@@ -60,12 +58,7 @@ final class OldestJavaTest {
     }
 
     private Command script(String name, String... arguments) {
-        String path = Archive.unpackedOnce().resolve("bin").resolve(name).toString();
-        List<String> words =
-                Stream.concat(Stream.of(path), Stream.of(arguments)).toList();
-        return Flavor.withTestJvmFlags(Command.of(words))
-                .with("JAVA_HOME", home)
-                .in(testbed.directory());
+        return testbed.script(name, List.of(arguments)).with("JAVA_HOME", home);
     }
 
     @Test
@@ -76,7 +69,8 @@ final class OldestJavaTest {
                 .with("JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=srvr,envi -Dzookeeper.admin.enableServer=false")
                 .startWithLog(log);
         try {
-            Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
+            Eventually.holds(
+                    "the server serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
             assertThat(FourLetterWord.ask(port, "envi")).contains("\njava.version=" + RELEASE + ".");
             String _ = script("zkCli.sh", "-server", "127.0.0.1:" + port, "create", "/kept", "value")
                     .run()

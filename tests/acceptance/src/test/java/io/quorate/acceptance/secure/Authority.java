@@ -2,11 +2,9 @@ package io.quorate.acceptance.secure;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
@@ -56,21 +54,11 @@ final class Authority {
         if (file.toString().endsWith(".pem")) {
             return Files.writeString(file, root.getCertificatePEM());
         }
-        KeyStore store = KeyStore.getInstance(type(file));
-        store.load(null, null);
-        store.setCertificateEntry("authority", root.getCertificate());
-        return store(store, file);
+        return Files.write(file, Stores.binary(type(file), PASSWORD, this));
     }
 
     private static String type(Path file) {
         return file.toString().endsWith(".jks") ? "JKS" : "PKCS12";
-    }
-
-    private static Path store(KeyStore store, Path file) throws Exception {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            store.store(out, PASSWORD.toCharArray());
-        }
-        return file;
     }
 
     /// Writes or atomically replaces a key store. The extension selects the type.
@@ -79,7 +67,7 @@ final class Authority {
         if (file.toString().endsWith(".pem")) {
             Files.writeString(draft, owner.getPrivateKeyPEM() + "\n" + owner.getCertificatePathPEM());
         } else {
-            Path _ = store(owner.toKeyStore(type(file), PASSWORD.toCharArray()), draft);
+            Files.write(draft, Stores.bytes(owner.toKeyStore(type(file), PASSWORD.toCharArray()), PASSWORD));
         }
         return Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +50,8 @@ final class ClientTlsTest {
 
     private Authority authority;
     private Path directory;
+    private String keyStore;
+    private String trustStore;
     private int securePort;
 
     @BeforeEach
@@ -59,17 +59,18 @@ final class ClientTlsTest {
         authority = new Authority("authority");
         directory = testbed.directory();
         securePort = Ports.reserve();
-        Path _ = authority.publish(directory.resolve("trusted.pem"));
-        Path _ = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
+        trustStore = authority.publish(directory.resolve("trusted.pem")).toString();
+        keyStore = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"))
+                .toString();
     }
 
     private Member serve(Map<String, String> extraSettings) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "secureClientPort", Integer.toString(securePort),
-                "ssl.keyStore.location", directory.resolve("server.pem").toString(),
-                "ssl.trustStore.location", directory.resolve("trusted.pem").toString()));
+                "ssl.keyStore.location", keyStore,
+                "ssl.trustStore.location", trustStore));
         settings.putAll(extraSettings);
-        return testbed.ensemble(List.of(Flavor.QUORATE), settings).start().member(1);
+        return testbed.standalone(Flavor.QUORATE, settings);
     }
 
     private ZooKeeper connect(X509Bundle owner) throws Exception {
@@ -83,9 +84,7 @@ final class ClientTlsTest {
         config.setProperty("zookeeper.client.secure", "true");
         config.setProperty("zookeeper.ssl.keyStore.location", keys.toString());
         config.setProperty("zookeeper.ssl.keyStore.password", Authority.PASSWORD);
-        config.setProperty(
-                "zookeeper.ssl.trustStore.location",
-                directory.resolve("trusted.pem").toString());
+        config.setProperty("zookeeper.ssl.trustStore.location", trustStore);
         ZooKeeper zk = testbed.closing(new ZooKeeper("127.0.0.1:" + port, SESSION_MILLIS, _ -> {}, config));
         Eventually.holds("connected", () -> zk.getState().isConnected());
         return zk;
@@ -110,15 +109,16 @@ final class ClientTlsTest {
         Member server = serve(Map.of("4lw.commands.whitelist", "*"));
         Authority other = new Authority("somebody else");
 
-        assertThat(new TlsClient(authority.issue("CN=alice"), authority)
-                        .ask(securePort)
-                        .text())
-                .isEqualTo("imok");
+        assertServed(authority.issue("CN=alice"), securePort);
         assertRefused(null);
         assertRefused(other.issue("CN=alice"));
         assertRefused(authority.issueExpired("CN=alice"));
 
         assertThat(FourLetterWord.ask(server.clientPort(), "mntr")).contains("zk_unsuccessful_handshake\t3\n");
+    }
+
+    private void assertServed(X509Bundle own, int port) throws Exception {
+        assertThat(new TlsClient(own, authority).ask(port).text()).isEqualTo("imok");
     }
 
     private void assertRefused(@Nullable X509Bundle own) {
@@ -129,18 +129,20 @@ final class ClientTlsTest {
         assertThatThrownBy(() -> new TlsClient(own, authority).ask(port)).isInstanceOf(IOException.class);
     }
 
+    private X509Bundle issueRevocable(String subject, RevocationServer lists) throws Exception {
+        return authority.issue(subject, builder -> builder.addCrlDistributionPoint(lists.getCrlUri(authority.root())));
+    }
+
     @Test
     void aRevokedCertificateIsRejected() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(authority.root());
-        X509Bundle good = authority.issue(
-                "CN=good", builder -> builder.addCrlDistributionPoint(lists.getCrlUri(authority.root())));
-        X509Bundle bad = authority.issue(
-                "CN=bad", builder -> builder.addCrlDistributionPoint(lists.getCrlUri(authority.root())));
+        X509Bundle good = issueRevocable("CN=good", lists);
+        X509Bundle bad = issueRevocable("CN=bad", lists);
         lists.revoke(bad, Instant.now());
         Member _ = serve(Map.of("ssl.crl", "true"));
 
-        assertThat(new TlsClient(good, authority).ask(securePort).text()).isEqualTo("imok");
+        assertServed(good, securePort);
         assertRefused(bad);
     }
 
@@ -149,10 +151,8 @@ final class ClientTlsTest {
     void ocspFallsBackToRevocationLists() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(authority.root());
-        X509Bundle listed = authority.issue(
-                "CN=listed", builder -> builder.addCrlDistributionPoint(lists.getCrlUri(authority.root())));
-        X509Bundle withdrawn = authority.issue(
-                "CN=withdrawn", builder -> builder.addCrlDistributionPoint(lists.getCrlUri(authority.root())));
+        X509Bundle listed = issueRevocable("CN=listed", lists);
+        X509Bundle withdrawn = issueRevocable("CN=withdrawn", lists);
         lists.revoke(withdrawn, Instant.now());
         try (OcspResponder service = new OcspResponder(authority)) {
             X509Bundle known = authority.issue("CN=known", service::namedIn);
@@ -164,10 +164,8 @@ final class ClientTlsTest {
                     "admin.forceHttps", "true",
                     "admin.needClientAuth", "true",
                     "ssl.quorum.ocsp", "true",
-                    "ssl.quorum.keyStore.location",
-                            directory.resolve("server.pem").toString(),
-                    "ssl.quorum.trustStore.location",
-                            directory.resolve("trusted.pem").toString()));
+                    "ssl.quorum.keyStore.location", keyStore,
+                    "ssl.quorum.trustStore.location", trustStore));
 
             for (int port : List.of(securePort, server.adminPort())) {
                 String question = port == securePort ? "ruok" : "GET /live HTTP/1.0\r\n\r\n";
@@ -190,17 +188,12 @@ final class ClientTlsTest {
     void renegotiationIsRejected() throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of("secureClientPort", Integer.toString(securePort)));
         for (String prefix : List.of("ssl.", "ssl.quorum.")) {
-            settings.put(
-                    prefix + "keyStore.location",
-                    directory.resolve("server.pem").toString());
-            settings.put(
-                    prefix + "trustStore.location",
-                    directory.resolve("trusted.pem").toString());
+            settings.put(prefix + "keyStore.location", keyStore);
+            settings.put(prefix + "trustStore.location", trustStore);
         }
         settings.putAll(Map.of("sslQuorum", "true", "admin.enableServer", "true", "admin.forceHttps", "true"));
         // A member of an ensemble, so that it has an election port.
-        Member server = testbed.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings)
-                .member(1);
+        Member server = testbed.ensemble(3, Flavor.QUORATE, settings).member(1);
         // The JDK reads its setting for renegotiation once, at the first handshake in the JVM.
         server.asProcess().start();
         TlsClient tlsClient = new TlsClient(authority.issue("CN=alice"), authority);
@@ -218,7 +211,7 @@ final class ClientTlsTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void theLineOfAServerSaysWhereTlsClientsConnect(Flavor leader) throws Exception {
-        Flavor follower = leader == Flavor.QUORATE ? Flavor.APACHE : Flavor.QUORATE;
+        Flavor follower = leader.other();
         Ensemble ensemble = testbed.ensemble(
                 List.of(follower, leader),
                 Map.of(
@@ -227,9 +220,9 @@ final class ClientTlsTest {
                         "skipACL",
                         "yes",
                         "ssl.keyStore.location",
-                        directory.resolve("server.pem").toString(),
+                        keyStore,
                         "ssl.trustStore.location",
-                        directory.resolve("trusted.pem").toString()));
+                        trustStore));
         List<Integer> first = List.of(securePort, Ports.reserve());
         for (Member member : ensemble.members()) {
             member.configure(lines(ensemble, first, "\n"));
@@ -242,8 +235,7 @@ final class ClientTlsTest {
 
         List<Integer> next = List.of(Ports.reserve(), Ports.reserve());
         try (StockClient client = StockClient.connect(ensemble.member(1))) {
-            var admin = testbed.closing(new ZooKeeperAdmin(ensemble.member(1).address(), SESSION_MILLIS, _ -> {}));
-            assertThat(admin.reconfigure(lines(ensemble, next, ","), null, null, -1, new Stat()))
+            assertThat(client.admin().reconfigure(lines(ensemble, next, ","), null, null, -1, new Stat()))
                     .asString(UTF_8)
                     .startsWith(lines(ensemble, next, "\n"))
                     .isEqualTo(new String(client.zk().getConfig(false, null), UTF_8));
@@ -266,10 +258,7 @@ final class ClientTlsTest {
     void theUsualPortMayServeBothKinds() throws Exception {
         Member server = serve(Map.of("client.portUnification", "true"));
 
-        assertThat(new TlsClient(authority.issue("CN=alice"), authority)
-                        .ask(server.clientPort())
-                        .text())
-                .isEqualTo("imok");
+        assertServed(authority.issue("CN=alice"), server.clientPort());
         assertThat(FourLetterWord.ask(server.clientPort(), "ruok")).isEqualTo("imok");
         try (StockClient open = StockClient.connect(server)) {
             assertThat(open.zk().exists("/", false)).isNotNull();
@@ -297,7 +286,7 @@ final class ClientTlsTest {
             Path _ = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
             try {
                 Eventually.holds(
-                        "the new one is shown",
+                        "the server presents the new certificate",
                         () -> !tlsClient.ask(securePort).certificate().equals(before));
                 assertRefused(authority.issueExpired("CN=dave"));
             } finally {
@@ -330,10 +319,10 @@ final class ClientTlsTest {
         Member server = serve(Map.of(
                 "admin.enableServer", "true",
                 "admin.forceHttps", "true",
-                "ssl.quorum.keyStore.location", directory.resolve("server.pem").toString()));
+                "ssl.quorum.keyStore.location", keyStore));
 
         Eventually.passes(
-                "the pages are there",
+                "the admin server responds",
                 () -> assertThat(new TlsClient(null, authority)
                                 .send("GET /live HTTP/1.0\r\n\r\n", server.adminPort())
                                 .text())
@@ -348,11 +337,7 @@ final class ClientTlsTest {
         X509Bundle owner = authority.issue("CN=python");
         Path keys = Authority.write(owner, directory.resolve("python.pem"));
 
-        assertThat(Programs.inPython(
-                                "kazoo_tls.py",
-                                "127.0.0.1:" + securePort,
-                                keys.toString(),
-                                directory.resolve("trusted.pem").toString())
+        assertThat(Programs.inPython("kazoo_tls.py", "127.0.0.1:" + securePort, keys.toString(), trustStore)
                         .run()
                         .succeeded())
                 .contains("x509 CN=python");
@@ -372,13 +357,12 @@ final class ClientTlsTest {
 
     private Command.Outcome inC(X509Bundle owner, int patienceSeconds) throws Exception {
         String keys = Authority.write(owner, directory.resolve("c.pem")).toString();
-        String trusted = directory.resolve("trusted.pem").toString();
         return Programs.inSecureC(
                         "c_secure",
                         Integer.toString(patienceSeconds),
                         "127.0.0.1:" + securePort,
                         "tls",
-                        String.join(",", trusted, keys, keys, "none"))
+                        String.join(",", trustStore, keys, keys, "none"))
                 .run();
     }
 }

@@ -4,7 +4,6 @@ import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -59,8 +58,6 @@ final class Kdc implements AutoCloseable {
         Eventually.holds("the KDC listens", () -> {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 return true;
-            } catch (IOException e) {
-                return false;
             }
         });
         return new Kdc(directory, process);
@@ -107,13 +104,6 @@ final class Kdc implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
-        try {
-            int _ = process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (UncheckedIOException e) {
-            throw new AssertionError(e);
-        }
+        Process _ = process.destroyForcibly().onExit().join();
     }
 }

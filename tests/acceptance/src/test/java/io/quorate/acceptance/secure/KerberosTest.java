@@ -15,8 +15,6 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -100,8 +98,6 @@ final class KerberosTest {
                         "quorum.auth.learnerRequireSasl", "true",
                         "quorum.auth.serverRequireSasl", "true",
                         "quorum.auth.kerberos.servicePrincipal", "zkquorum/_HOST"));
-        try (StockClient client = StockClient.connect(ensemble.start().member(1))) {
-            String _ = client.zk().create("/written", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        }
+        StockClient.createThrough(ensemble.start().member(1), "/written");
     }
 }

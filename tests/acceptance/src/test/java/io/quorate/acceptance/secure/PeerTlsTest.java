@@ -1,23 +1,16 @@
 package io.quorate.acceptance.secure;
 
-import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Command;
-import io.quorate.harness.Eventually;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,27 +25,13 @@ final class PeerTlsTest {
         return QuorumTls.configure(testbed.ensemble(flavors, settings));
     }
 
-    private static void assertWritesReachAll(Ensemble ensemble) throws Exception {
-        for (Member writer : ensemble.members()) {
-            String path = "/from-" + writer.id();
-            try (StockClient client = StockClient.connect(writer)) {
-                String _ = client.zk().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            }
-            for (Member reader : ensemble.members()) {
-                try (StockClient client = StockClient.connect(reader)) {
-                    Eventually.holds(reader + " has " + path, () -> client.zk().exists(path, false) != null);
-                }
-            }
-        }
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void eitherLeadsTheOther(Flavor leader) throws Exception {
-        Flavor follower = leader == QUORATE ? APACHE : QUORATE;
+        Flavor follower = leader.other();
         Map<String, String> settings = new HashMap<>(ownCertificateForConnecting());
         settings.put("sslQuorum", "true");
-        assertWritesReachAll(
+        Agreement.assertWritesReachAll(
                 ensemble(List.of(follower, leader, follower), settings).startLedBy(2));
     }
 
@@ -74,14 +53,9 @@ final class PeerTlsTest {
         Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of("portUnification", "true"))
                 .start();
         for (String next : List.of("sslQuorum=true", "portUnification=false")) {
-            for (Member member : ensemble.members()) {
-                member.stop();
-                member.configure(next);
-                member.start();
-                ensemble.awaitServing();
-            }
+            ensemble.restartEachWith(next);
         }
-        assertWritesReachAll(ensemble);
+        Agreement.assertWritesReachAll(ensemble);
     }
 
     @Test
@@ -89,12 +63,9 @@ final class PeerTlsTest {
         Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of("sslQuorum", "true"))
                 .start();
 
-        String quorate = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        String backup = testbed.directory().resolve("backup").toString();
-        String config = ensemble.member(1).config().toString();
-        assertThat(Flavor.withTestJvmFlags(Command.of(quorate, "backup", backup, "--config", config))
-                        .in(testbed.directory())
-                        .run()
+        Path backup = testbed.directory().resolve("backup");
+        assertThat(testbed.quorate(
+                                "backup", backup, "--config", ensemble.member(1).config())
                         .succeeded())
                 .contains("Complete up to 0x");
     }

@@ -14,8 +14,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -51,8 +49,7 @@ final class RenewalTest {
         leader.start();
         ensemble.awaitServing();
         try (StockClient client = StockClient.connect(ensemble.member(1))) {
-            assertThat(client.zk().create("/renewed", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
-                    .isEqualTo("/renewed");
+            assertThat(client.create("/renewed")).isEqualTo("/renewed");
         }
     }
 

@@ -32,7 +32,7 @@ record SaslShell(Flavor shell, Path jaas, String section, List<String> options) 
             all.add(Archive.unpackedOnce().resolve("bin/zkCli.sh").toString());
         } else {
             all.addAll(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    Archive.JAVA,
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+UseSerialGC",
                     "-Dlogback.configurationFile=logback-apache.xml",

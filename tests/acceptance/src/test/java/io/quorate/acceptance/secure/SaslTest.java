@@ -4,9 +4,9 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
@@ -18,8 +18,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -151,7 +149,7 @@ final class SaslTest {
         assertThat(SaslShell.of(QUORATE, jaas, "Alice").run(address, "whoami").succeeded())
                 .contains("sasl: alice");
         try (StockClient stranger = StockClient.connect(ensemble.member(1))) {
-            Eventually.holds("the stranger is turned away", () -> {
+            Eventually.holds("the anonymous client is rejected", () -> {
                 try {
                     return stranger.zk().exists("/", false) == null;
                 } catch (org.apache.zookeeper.KeeperException e) {
@@ -167,20 +165,11 @@ final class SaslTest {
         return QuorumSasl.configure(testbed.ensemble(flavors, settings));
     }
 
-    private static void assertWrites(Ensemble ensemble) throws Exception {
-        for (Member writer : ensemble.members()) {
-            try (StockClient client = StockClient.connect(writer)) {
-                String _ = client.zk()
-                        .create("/from-" + writer.id(), new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            }
-        }
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void serversAuthenticateEachOther(Flavor leader) throws Exception {
-        Flavor follower = leader == QUORATE ? APACHE : QUORATE;
-        assertWrites(
+        Flavor follower = leader.other();
+        Agreement.assertWritesReachAll(
                 peers(List.of(follower, leader, follower), QuorumSasl.REQUIRED).startLedBy(2));
     }
 
@@ -227,13 +216,8 @@ final class SaslTest {
                 "quorum.auth.enableSasl=true",
                 "quorum.auth.learnerRequireSasl=true",
                 "quorum.auth.serverRequireSasl=true")) {
-            for (Member member : ensemble.members()) {
-                member.stop();
-                member.configure(next);
-                member.start();
-                ensemble.awaitServing();
-            }
+            ensemble.restartEachWith(next);
         }
-        assertWrites(ensemble);
+        Agreement.assertWritesReachAll(ensemble);
     }
 }

@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.harness.Eventually;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -25,8 +24,6 @@ final class SecuredConsole {
 
     private final SecuredEnsemble ensemble;
     private final Protection protection;
-
-    private record Reply(int status, String body) {}
 
     SecuredConsole(SecuredEnsemble ensemble) {
         this.ensemble = ensemble;
@@ -58,15 +55,15 @@ final class SecuredConsole {
 
     private void znodesAreServed() throws Exception {
         for (String route : List.of(ZNODE, "children?path=/", "history?path=/app", "export?path=/app")) {
-            Reply reply = get(route, visitor());
-            assertThat(reply.status()).as(route + ": " + reply).isEqualTo(200);
+            HttpResponse<String> reply = get(route, visitor());
+            assertThat(reply.statusCode()).as(route + ": " + reply.body()).isEqualTo(200);
         }
-        Reply created = send(request("znode?path=/app/by-console", visitor())
+        HttpResponse<String> created = Http.send(request("znode?path=/app/by-console", visitor())
                 .header("x-quorate-console", "1")
                 .POST(HttpRequest.BodyPublishers.ofString("new")));
-        assertThat(created.status()).as(created.body()).isEqualTo(200);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(200);
         for (String route : List.of("news", "sessions", "backups")) {
-            assertThat(get(route, "").status()).as(route).isEqualTo(200);
+            assertThat(get(route, "").statusCode()).as(route).isEqualTo(200);
         }
     }
 
@@ -79,13 +76,13 @@ final class SecuredConsole {
         switch (protection) {
             case SASL_REQUIRED -> assertRejected(get(ZNODE, "alice:guess"), "no SASL user with this password");
             case MUTUAL_TLS, EVERYTHING -> assertRejected(get(ZNODE, "super:guess"), "Sign in as the super user");
-            default -> assertThat(get("visitor", visitor()).status()).isEqualTo(200);
+            default -> assertThat(get("visitor", visitor()).statusCode()).isEqualTo(200);
         }
     }
 
-    private static void assertRejected(Reply reply, String advice) {
+    private static void assertRejected(HttpResponse<String> reply, String advice) {
         assertThat(reply.body()).contains(advice).doesNotContain("KeeperErrorCode");
-        assertThat(reply.status()).isEqualTo(403);
+        assertThat(reply.statusCode()).isEqualTo(403);
     }
 
     /// Opens each page in a browser. To look at the pictures, keep them: -Dconsole.pictures=DIR.
@@ -107,21 +104,13 @@ final class SecuredConsole {
                 .isEmpty();
     }
 
-    private Reply get(String route, String credentials) throws Exception {
-        return send(request(route, credentials));
+    private HttpResponse<String> get(String route, String credentials) throws Exception {
+        return Http.send(request(route, credentials));
     }
 
     private HttpRequest.Builder request(String route, String credentials) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + ensemble.first().adminPort() + "/console/api/" + route))
+        HttpRequest.Builder request = Http.request(ensemble.first().adminPort(), "/console/api/" + route)
                 .header("Cookie", "quorate-token=" + TOKEN);
         return credentials.isEmpty() ? request : request.header("Authorization", "digest " + credentials);
-    }
-
-    private static Reply send(HttpRequest.Builder request) throws Exception {
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            return new Reply(response.statusCode(), response.body());
-        }
     }
 }

@@ -1,13 +1,12 @@
 package io.quorate.acceptance.secure;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
+import io.quorate.harness.ServerFiles;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,16 +53,18 @@ final class SecuredEnsemble implements AutoCloseable {
         writeLogins();
         Files.write(clientConfiguration(), clientLines());
         for (Server server : servers) {
-            Files.writeString(Files.createDirectories(data(server)).resolve("myid"), server.id() + "\n");
-            Files.write(config(server), serverLines(server));
+            ServerFiles files = files(server);
+            files.write(files.directory().resolve("data"), serverLines(server));
             processes.add(
                     script("zkServer.sh", "start-foreground", config(server).toString())
                             .with("JVMFLAGS", "-Djava.security.auth.login.config=" + file("server.jaas"))
                             .with("ZK_SERVER_HEAP", "192")
-                            .startWithLog(file("server-" + server.id() + ".log")));
+                            .startWithLog(files.log()));
         }
         for (Server server : servers) {
-            Eventually.holds("server " + server.id() + " in " + directory + " is ready", () -> isReady(server));
+            Eventually.holds(
+                    "server " + server.id() + " in " + directory + " is ready",
+                    () -> Http.get(server.adminPort(), "/ready").statusCode() == 200);
         }
         return this;
     }
@@ -86,7 +87,6 @@ final class SecuredEnsemble implements AutoCloseable {
                 "initLimit=60",
                 "syncLimit=30",
                 "maxSessionTimeout=60000",
-                "dataDir=" + data(self),
                 "4lw.commands.whitelist=*",
                 "admin.serverPort=" + self.adminPort(),
                 "console.changes=true",
@@ -94,13 +94,8 @@ final class SecuredEnsemble implements AutoCloseable {
                 "sessionRequireClientSASLAuth=" + (protection == Protection.SASL_REQUIRED),
                 "DigestAuthenticationProvider.superDigest=" + DigestAuthenticationProvider.generateDigest(SUPER_USER)));
         for (Server server : servers) {
-            lines.add("server.%d=127.0.0.1:%d:%d;%s%s"
-                    .formatted(
-                            server.id(),
-                            server.quorumPort(),
-                            server.electionPort(),
-                            protection.hasTls() ? ";" : "",
-                            server.address()));
+            String line = ServerFiles.serverLine(server.id(), "127.0.0.1", server.quorumPort(), server.electionPort());
+            lines.add(line + (protection.hasTls() ? ";;" : ";") + server.address());
         }
         if (protection.hasTls()) {
             lines.add("ssl.keyStore.location=" + file("server.pem"));
@@ -145,21 +140,6 @@ final class SecuredEnsemble implements AutoCloseable {
         return lines;
     }
 
-    private static boolean isReady(Server server) {
-        try {
-            var page = (HttpURLConnection) URI.create("http://127.0.0.1:" + server.adminPort() + "/ready")
-                    .toURL()
-                    .openConnection();
-            try {
-                return page.getResponseCode() == 200;
-            } finally {
-                page.disconnect();
-            }
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
     Protection protection() {
         return protection;
     }
@@ -185,11 +165,11 @@ final class SecuredEnsemble implements AutoCloseable {
     }
 
     Path config(Server server) {
-        return file("zoo-" + server.id() + ".cfg");
+        return files(server).config();
     }
 
-    private Path data(Server server) {
-        return file("data-" + server.id());
+    private ServerFiles files(Server server) {
+        return new ServerFiles(server.id(), file("server-" + server.id()));
     }
 
     Path clientConfiguration() {
@@ -198,10 +178,7 @@ final class SecuredEnsemble implements AutoCloseable {
 
     /// A script of `bin`, without certificates or credentials.
     Command script(String name, String... arguments) {
-        List<String> words = new ArrayList<>();
-        words.add(Archive.unpackedOnce().resolve("bin").resolve(name).toString());
-        words.addAll(List.of(arguments));
-        return Flavor.withTestJvmFlags(Command.of(words))
+        return Archive.script(name, List.of(arguments))
                 .with("ZOO_LOG_DIR", file("logs").toString())
                 .with("JMXDISABLE", "true")
                 .in(directory);

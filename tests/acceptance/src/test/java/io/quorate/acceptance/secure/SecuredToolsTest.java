@@ -81,7 +81,8 @@ final class SecuredToolsTest {
 
         // ZooKeeper loads its stores in the first handshake, which can take longer than `status` waits.
         Eventually.holds(
-                "it is seen", () -> status(tools, secure, trust, key).out().contains("STANDALONE"));
+                "status reaches the server",
+                () -> status(tools, secure, trust, key).out().contains("STANDALONE"));
         assertRefused(tools.script("quorate", "status", "--server", secure).run(), "requires TLS");
         assertRefused(status(tools, secure, trust), "requires a client certificate");
         assertRefused(

@@ -2,8 +2,6 @@ package io.quorate.acceptance.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
@@ -21,11 +19,9 @@ final class StatusOverTlsTest {
     final Testbed testbed = new Testbed();
 
     private Command zkServer(String verb) {
-        return Flavor.withTestJvmFlags(Command.of(
-                        Archive.unpackedOnce().resolve("bin/zkServer.sh").toString(), verb))
+        return testbed.script("zkServer.sh", verb)
                 .with("ZOOCFGDIR", testbed.directory().toString())
-                .with("ZOO_LOG_DIR", testbed.directory().toString())
-                .in(testbed.directory());
+                .with("ZOO_LOG_DIR", testbed.directory().toString());
     }
 
     @Test
@@ -47,13 +43,14 @@ final class StatusOverTlsTest {
         Process server = zkServer("start-foreground").startWithLog(directory.resolve("server.log"));
         try {
             var client = new TlsClient(authority.issue("CN=client"), authority);
-            Eventually.holds("it serves", () -> client.send("srvr", port).text().contains("Mode: "));
+            Eventually.holds(
+                    "the server serves", () -> client.send("srvr", port).text().contains("Mode: "));
             Command status = zkServer("status")
                     .with(
                             "CLIENT_JVMFLAGS",
                             "-Dzookeeper.ssl.trustStore.location=" + trusted + " -Dzookeeper.ssl.keyStore.location="
                                     + key + " -Dzookeeper.ssl.keyStore.password=" + Authority.PASSWORD);
-            Eventually.holds("it answers", () -> status.run().out().contains("Mode: standalone\n"));
+            Eventually.holds("status shows the mode", () -> status.run().out().contains("Mode: standalone\n"));
 
             Outcome unknown = zkServer("status").run();
             assertThat(unknown.exitCode()).isEqualTo(1);

@@ -44,7 +44,7 @@ final class CommittedTxns {
     }
 
     private void collect(Member member, Zxid upTo) {
-        for (Path log : new DataFiles(member.dataDirectory()).logs()) {
+        for (Path log : member.data().logs()) {
             for (byte[] entry : DataFiles.entries(log)) {
                 LoggedTxn txn = TxnCodec.decode(entry);
                 if (txn.zxid().isAfter(upTo)) {

@@ -60,17 +60,16 @@ final class CuratorUser implements AutoCloseable {
         while (!stopped) {
             try {
                 Thread.sleep(PAUSE_MILLIS);
-                if (lock.acquire(1, TimeUnit.SECONDS)) {
-                    count(counter);
+                boolean locked = lock.acquire(1, TimeUnit.SECONDS);
+                count(counter);
+                if (locked) {
                     lock.release();
-                } else {
-                    count(counter);
                 }
             } catch (InterruptedException e) {
                 return;
             } catch (Exception e) {
                 // A lock operation failed. The lock becomes available again either way.
-                failIfBroken();
+                tap.failIfFailed();
             } catch (AssertionError e) {
                 failure = e;
                 return;
@@ -88,10 +87,6 @@ final class CuratorUser implements AutoCloseable {
             // The increment may or may not have been applied.
             perhapsCounted++;
         }
-    }
-
-    private void failIfBroken() {
-        tap.failIfFailed();
     }
 
     void throwIfFailed() {

@@ -4,10 +4,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.EnsembleProxies;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.Mode;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /// A fault of an ensemble. Each starts on a healthy ensemble and leaves one that can recover by itself. During the
 /// fault, clients make progress if there is a quorum.
@@ -38,7 +36,7 @@ enum Fault {
         void inject(Ensemble ensemble, StormClients clients) {
             Member leader = ensemble.leader();
             leader.freeze();
-            awaitLeaderAmong(others(ensemble, leader));
+            Ensemble.leaderAmong(ensemble.allExcept(leader));
             clients.awaitProgress();
             leader.thaw();
         }
@@ -50,7 +48,9 @@ enum Fault {
             follower.freeze();
             // After this time the leader has closed the follower's connection.
             Eventually.stays(
-                    "a quorum is there", ensemble.syncLimit().multipliedBy(3).dividedBy(2), () -> true);
+                    "the follower stays frozen",
+                    ensemble.syncLimit().multipliedBy(3).dividedBy(2),
+                    () -> true);
             clients.awaitProgress();
             follower.thaw();
         }
@@ -60,10 +60,10 @@ enum Fault {
         @Override
         void inject(Ensemble ensemble, StormClients clients) {
             Member leader = ensemble.leader();
-            List<Member> others = others(ensemble, leader);
+            List<Member> others = ensemble.allExcept(leader);
             ensemble.proxies().partition(List.of(leader), others);
-            awaitLeaderAmong(others);
-            Eventually.holds("it has noticed", () -> leader.mode().isEmpty());
+            Ensemble.leaderAmong(others);
+            Eventually.holds("the old leader stops serving", () -> leader.mode().isEmpty());
             clients.awaitProgress();
         }
     },
@@ -72,9 +72,9 @@ enum Fault {
         @Override
         void inject(Ensemble ensemble, StormClients clients) {
             Member leader = ensemble.leader();
-            List<Member> others = others(ensemble, leader);
+            List<Member> others = ensemble.allExcept(leader);
             others.forEach(other -> ensemble.proxies().stall(leader, other));
-            awaitLeaderAmong(others);
+            Ensemble.leaderAmong(others);
             clients.awaitProgress();
         }
     },
@@ -83,9 +83,9 @@ enum Fault {
         @Override
         void inject(Ensemble ensemble, StormClients clients) {
             Member leader = ensemble.leader();
-            List<Member> others = others(ensemble, leader);
+            List<Member> others = ensemble.allExcept(leader);
             others.forEach(other -> ensemble.proxies().stall(other, leader));
-            awaitLeaderAmong(others);
+            Ensemble.leaderAmong(others);
             clients.awaitProgress();
         }
     },
@@ -95,13 +95,13 @@ enum Fault {
         void inject(Ensemble ensemble, StormClients clients) {
             List<Member> members = ensemble.members();
             Member leader = ensemble.leader();
-            List<Member> others = others(ensemble, leader);
+            List<Member> others = ensemble.allExcept(leader);
             int quorum = members.size() / 2 + 1;
             List<Member> more = others.subList(0, quorum);
             List<Member> fewer =
                     members.stream().filter(member -> !more.contains(member)).toList();
             ensemble.proxies().partition(fewer, more);
-            awaitLeaderAmong(more);
+            Ensemble.leaderAmong(more);
             clients.awaitProgress();
         }
     },
@@ -134,7 +134,7 @@ enum Fault {
             Member leader = ensemble.leader();
             ensemble.proxies().toClients(leader).stall();
             clients.awaitProgress();
-            others(ensemble, leader)
+            ensemble.allExcept(leader)
                     .forEach(other -> ensemble.proxies().toClients(other).disconnect());
             ensemble.proxies().toClients(leader).heal();
             clients.awaitProgress();
@@ -147,15 +147,5 @@ enum Fault {
         member.kill();
         clients.awaitProgress();
         member.start();
-    }
-
-    private static List<Member> others(Ensemble ensemble, Member one) {
-        return ensemble.members().stream().filter(member -> member != one).toList();
-    }
-
-    private static void awaitLeaderAmong(List<Member> members) {
-        Eventually.holds(
-                "one of " + members + " leads",
-                () -> members.stream().anyMatch(member -> member.mode().equals(Optional.of(Mode.LEADER))));
     }
 }

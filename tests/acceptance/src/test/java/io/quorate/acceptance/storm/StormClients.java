@@ -75,7 +75,7 @@ final class StormClients implements AutoCloseable {
     /// Blocks until clients have seen new writes.
     void awaitProgress() {
         Zxid before = notes.newest();
-        Eventually.holds("clients get on from " + before, () -> {
+        Eventually.holds("clients see writes after " + before, () -> {
             throwIfFailed();
             Zxid now = notes.newest();
             return now.epoch() > before.epoch() || now.value() >= before.value() + PROGRESS;
@@ -88,7 +88,7 @@ final class StormClients implements AutoCloseable {
         for (CuratorUser user : curatorUsers) {
             user.pause();
         }
-        Eventually.holds("all are answered", () -> {
+        Eventually.holds("all requests have replies", () -> {
             throwIfFailed();
             return time.ask(clients::areIdle);
         });

@@ -13,6 +13,7 @@ import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.world.RandomStreams;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -76,7 +77,7 @@ final class StormTest {
         var faults = new ArrayList<Fault>();
         while (faults.size() < count) {
             var round = new ArrayList<>(List.of(Fault.values()));
-            java.util.Collections.shuffle(round, java.util.Random.from(random));
+            Collections.shuffle(round, java.util.Random.from(random));
             faults.addAll(round);
         }
         return faults.subList(0, count);

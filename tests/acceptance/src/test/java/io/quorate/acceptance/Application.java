@@ -1,10 +1,9 @@
-package io.quorate.acceptance.migration;
+package io.quorate.acceptance;
 
-import io.quorate.acceptance.TreeImage;
 import java.time.Duration;
 
 /// One or more clients that use the ensemble until they are paused.
-interface Application extends AutoCloseable {
+public interface Application extends AutoCloseable {
     String name();
 
     /// The number of successful operations so far.

@@ -1,17 +1,16 @@
-package io.quorate.acceptance.migration;
+package io.quorate.acceptance;
 
-import io.quorate.acceptance.Stalls;
 import io.quorate.acceptance.harness.StockClient;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /// Repeats a task on its own thread until it is stopped or fails.
-final class Worker implements AutoCloseable {
+public final class Worker implements AutoCloseable {
     /// Limits the load, as the clients share the machine with three servers.
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
+    public static final Duration PAUSE = Duration.ofMillis(15);
 
     private final Stalls stalls;
     private final AtomicInteger done = new AtomicInteger();
@@ -20,22 +19,26 @@ final class Worker implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     /// One iteration. It must handle connection losses itself.
-    interface Work {
+    public interface Work {
         void once() throws Exception;
     }
 
-    Worker(String name, Stalls stalls, Work work) {
-        this.stalls = stalls;
-        thread = Thread.ofPlatform().name(name).start(() -> run(work));
+    public Worker(String name, Stalls stalls, Work work) {
+        this(name, stalls, PAUSE, work);
     }
 
-    private void run(Work work) {
+    Worker(String name, Stalls stalls, Duration pause, Work work) {
+        this.stalls = stalls;
+        thread = Thread.ofPlatform().name(name).start(() -> run(work, pause));
+    }
+
+    private void run(Work work, Duration pause) {
         try {
             while (!stopped) {
                 work.once();
                 int _ = done.incrementAndGet();
                 stalls.recordProgress();
-                LockSupport.parkNanos(PAUSE_NANOS);
+                LockSupport.parkNanos(pause.toNanos());
             }
         } catch (Throwable e) {
             failure = e;
@@ -43,7 +46,7 @@ final class Worker implements AutoCloseable {
     }
 
     /// Retries an idempotent task after each connection loss.
-    static void retry(StockClient client, Work work) throws Exception {
+    public static void retry(StockClient client, Work work) throws Exception {
         while (true) {
             try {
                 work.once();
@@ -54,18 +57,22 @@ final class Worker implements AutoCloseable {
         }
     }
 
-    int done() {
+    public int done() {
         return done.get();
     }
 
-    void throwIfFailed() {
+    boolean hasFailed() {
+        return failure != null;
+    }
+
+    public void throwIfFailed() {
         Throwable unexpected = failure;
         if (unexpected != null) {
             throw new AssertionError(thread.getName() + " failed", unexpected);
         }
     }
 
-    void pause() throws InterruptedException {
+    public void pause() throws InterruptedException {
         stopped = true;
         thread.join();
         throwIfFailed();

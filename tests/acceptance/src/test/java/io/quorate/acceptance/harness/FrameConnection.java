@@ -1,6 +1,8 @@
-package io.quorate.acceptance.differential;
+package io.quorate.acceptance.harness;
 
 import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.ConnectRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -16,25 +18,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A connection that sends and receives frames.
-final class FrameConnection implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 5_000;
-
+public final class FrameConnection implements AutoCloseable {
     private static final int MAX_FRAME = 1 << 22;
 
     private final Socket socket = new Socket();
     private final DataInputStream in;
     private final OutputStream out;
+    private final int timeoutMillis;
 
-    FrameConnection(int port) throws IOException {
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+    public FrameConnection(int port, int timeoutMillis) throws IOException {
+        this.timeoutMillis = timeoutMillis;
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMillis);
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(TIMEOUT_MILLIS);
+        socket.setSoTimeout(timeoutMillis);
         in = new DataInputStream(new java.io.BufferedInputStream(socket.getInputStream()));
         out = socket.getOutputStream();
     }
 
     /// Sends them in one write. A closed connection shows at the next `receive`.
-    void send(List<byte[]> frames) throws IOException {
+    public void send(List<byte[]> frames) throws IOException {
         var all = new ByteArrayOutputStream();
         for (byte[] frame : frames) {
             all.writeBytes(
@@ -44,11 +46,17 @@ final class FrameConnection implements AutoCloseable {
         sendBytes(all.toByteArray());
     }
 
-    void send(JuteWriter frame) throws IOException {
+    public void send(JuteWriter frame) throws IOException {
         send(List.of(frame.toByteArray()));
     }
 
-    void sendBytes(byte[] bytes) throws IOException {
+    public void send(ConnectRequest handshake) throws IOException {
+        var frame = new JuteWriter();
+        ClientCodec.writeConnectRequest(handshake, frame);
+        send(frame);
+    }
+
+    public void sendBytes(byte[] bytes) throws IOException {
         try {
             out.write(bytes);
         } catch (SocketException e) {
@@ -59,7 +67,7 @@ final class FrameConnection implements AutoCloseable {
     /// The next frame; null if the server has closed the connection.
     ///
     /// @throws SocketTimeoutException if the server sends nothing
-    byte @Nullable [] receive() throws IOException {
+    public byte @Nullable [] receive() throws IOException {
         try {
             int length = in.readInt();
             if (length < 0 || length > MAX_FRAME) {
@@ -74,7 +82,7 @@ final class FrameConnection implements AutoCloseable {
     }
 
     /// Whether the server closes the connection within the timeout, without sending more.
-    boolean isEndedWithin(int millis) throws IOException {
+    public boolean isEndedWithin(int millis) throws IOException {
         socket.setSoTimeout(millis);
         in.mark(1);
         try {
@@ -86,7 +94,7 @@ final class FrameConnection implements AutoCloseable {
         } catch (SocketException e) {
             return true;
         } finally {
-            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.setSoTimeout(timeoutMillis);
         }
     }
 

@@ -1,0 +1,20 @@
+package io.quorate.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+
+/// Assertions about calls of ZooKeeper's client.
+final class KeeperAssertions {
+    private KeeperAssertions() {}
+
+    static void assertFails(Code code, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        KeeperException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code));
+    }
+}

@@ -9,7 +9,6 @@ import io.quorate.simulation.world.CrashPoint;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Runs storms on ensembles of all sizes, with every invariant checked after every step. Also asserts that the
 /// storms cover all important situations.
@@ -74,9 +73,8 @@ class StormsTest {
             pending(Effect.InstallSnapshot.class),
             pending(Effect.TruncateLog.class));
 
-    /// The other tests include these seeds.
+    /// The only storms of `./check quick`.
     @Test
-    @EnabledIfSystemProperty(named = "tests.quick", matches = "true")
     void aFewStormsPass() throws InterruptedException {
         run(1, 6, List.of(3, 4, 5));
         run(StormOptions.mixed(2, false), 1);

@@ -59,7 +59,7 @@ public final class LearnerTimes {
     private Map<String, Distribution> all(Function<Times, SharedHistogram> histogram) {
         Map<String, Distribution> now = new TreeMap<>();
         byServer.forEach((server, times) ->
-                now.put(Long.toString(server), histogram.apply(times).now()));
+                now.put(Long.toString(server), histogram.apply(times).snapshot()));
         return now;
     }
 

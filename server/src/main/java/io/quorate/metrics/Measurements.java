@@ -47,7 +47,7 @@ public final class Measurements {
     }
 
     public Distribution distributionOf(Metric metric) {
-        return of(histograms, metric).now();
+        return of(histograms, metric).snapshot();
     }
 
     /// Returns the write statistics by path, for the txns in this server's log.

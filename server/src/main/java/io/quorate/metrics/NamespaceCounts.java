@@ -18,7 +18,7 @@ public final class NamespaceCounts {
         }
     }
 
-    public SortedMap<String, Long> now() {
+    public SortedMap<String, Long> snapshot() {
         return new TreeMap<>(counts);
     }
 

@@ -72,16 +72,16 @@ final class NamespaceSizes {
     /// Returns a copy with the same namespaces and no values, so that their time series continue after a reset.
     NamespaceSizes emptied() {
         NamespaceSizes emptied = new NamespaceSizes();
-        now().keySet().forEach(namespace -> emptied.find("/" + namespace));
+        snapshot().keySet().forEach(namespace -> emptied.find("/" + namespace));
         return emptied;
     }
 
-    Map<String, Distribution> now() {
+    Map<String, Distribution> snapshot() {
         Map<String, Distribution> now = new TreeMap<>();
         for (int slot = 0; slot < SLOTS; slot++) {
             Sizes sizes = table.get(slot);
             if (sizes != null) {
-                now.put(sizes.namespace(), sizes.values().now());
+                now.put(sizes.namespace(), sizes.values().snapshot());
             }
         }
         return now;

@@ -16,7 +16,7 @@ public final class PathStats {
     }
 
     Map<String, Distribution> namespaces() {
-        return namespaces.now();
+        return namespaces.snapshot();
     }
 
     Map<String, Double> perSecond() {

@@ -36,7 +36,7 @@ public final class SharedHistogram {
         sum.set(0);
     }
 
-    public Distribution now() {
+    public Distribution snapshot() {
         AtomicHistogram values = histogram;
         return values == null ? Distribution.EMPTY : new Distribution(values.copy(), sum.get());
     }

@@ -35,7 +35,7 @@ public final class SingleWriterHistogram {
         sum.reset();
     }
 
-    public Distribution now() {
+    public Distribution snapshot() {
         long sumNow = sum.value();
         Histogram values = histogram;
         return values == null ? Distribution.EMPTY : new Distribution(values.copy(), sumNow);

@@ -107,7 +107,7 @@ public record FixedServerStats(Status status, @Nullable SessionsAndWatches sessi
     private static Distribution distribution(long... micros) {
         SharedHistogram tally = new SharedHistogram();
         LongStream.of(micros).forEach(tally::add);
-        return tally.now();
+        return tally.snapshot();
     }
 
     public FixedServerStats(Status status) {

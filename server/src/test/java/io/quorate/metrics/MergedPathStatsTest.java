@@ -56,7 +56,7 @@ final class MergedPathStatsTest {
                 .extracting(MergedPathStats.PathRate::path)
                 .containsExactly(path.substring(0, 1024) + "...");
         assertThat(both.namespaces()).isEmpty();
-        assertThat(counts.now()).isEmpty();
+        assertThat(counts.snapshot()).isEmpty();
     }
 
     @Test

@@ -15,7 +15,7 @@ final class SharedHistogramTest {
     @Test
     void reportsStatisticsOfRecordedValues() {
         IntStream.rangeClosed(1, 1000).forEach(number -> tally.add(number * 1000L));
-        Distribution now = tally.now();
+        Distribution now = tally.snapshot();
         assertThat(now.count()).isEqualTo(1000);
         assertThat(now.sum()).isEqualTo(500_500_000);
         assertThat(now.average()).isEqualTo(500_500);
@@ -27,7 +27,7 @@ final class SharedHistogramTest {
 
     @Test
     void emptyHistogramReportsZeros() {
-        for (Distribution nothing : List.of(tally.now(), Distribution.of(List.of()))) {
+        for (Distribution nothing : List.of(tally.snapshot(), Distribution.of(List.of()))) {
             assertThat(nothing.count() + nothing.sum() + nothing.min() + nothing.max() + nothing.quantile(1))
                     .isZero();
             assertThat(nothing.average()).isZero();
@@ -40,7 +40,7 @@ final class SharedHistogramTest {
         tally.add(10);
         other.add(20);
         other.add(30);
-        Distribution both = Distribution.of(List.of(tally.now(), other.now(), Distribution.EMPTY));
+        Distribution both = Distribution.of(List.of(tally.snapshot(), other.snapshot(), Distribution.EMPTY));
         assertThat(both.count()).isEqualTo(3);
         assertThat(both.sum()).isEqualTo(60);
         assertThat(both.min()).isEqualTo(10);
@@ -51,16 +51,16 @@ final class SharedHistogramTest {
     void outOfRangeValuesAreClamped() {
         tally.add(-5);
         tally.add(Long.MAX_VALUE);
-        assertThat(tally.now().min()).isZero();
-        assertThat(tally.now().max()).isCloseTo(3_600_000_000L, withinPercentage(1));
+        assertThat(tally.snapshot().min()).isZero();
+        assertThat(tally.snapshot().max()).isCloseTo(3_600_000_000L, withinPercentage(1));
     }
 
     @Test
     void resetClearsValues() {
         tally.add(7);
-        Distribution before = tally.now();
+        Distribution before = tally.snapshot();
         tally.reset();
-        assertThat(tally.now().count()).isZero();
+        assertThat(tally.snapshot().count()).isZero();
         assertThat(before.count()).isEqualTo(1);
     }
 
@@ -76,7 +76,7 @@ final class SharedHistogramTest {
         for (Thread thread : threads) {
             thread.join();
         }
-        assertThat(tally.now().count()).isEqualTo(400_000);
+        assertThat(tally.snapshot().count()).isEqualTo(400_000);
     }
 
     @Test

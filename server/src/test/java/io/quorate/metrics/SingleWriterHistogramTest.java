@@ -12,7 +12,7 @@ final class SingleWriterHistogramTest {
     void largeValuesAreClamped() {
         List.of(7L, 10L, 5000L).forEach(tally::add);
 
-        Distribution now = tally.now();
+        Distribution now = tally.snapshot();
         assertThat(List.of(now.count(), now.sum(), now.min())).containsExactly(3L, 1017L, 7L);
         assertThat(now.quantile(1)).isBetween(1000L, 1010L);
     }
@@ -21,9 +21,9 @@ final class SingleWriterHistogramTest {
     void resetClearsValues() {
         tally.add(7);
         tally.reset();
-        assertThat(tally.now().count()).isZero();
+        assertThat(tally.snapshot().count()).isZero();
 
         tally.add(3);
-        assertThat(List.of(tally.now().count(), tally.now().sum())).containsExactly(1L, 3L);
+        assertThat(List.of(tally.snapshot().count(), tally.snapshot().sum())).containsExactly(1L, 3L);
     }
 }

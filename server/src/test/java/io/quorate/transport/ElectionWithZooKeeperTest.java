@@ -39,7 +39,7 @@ final class ElectionWithZooKeeperTest {
         try (ElectionPort port =
                 new ElectionPort(ElectionSettings.of(new ServerId(SELF), Loopback.ANY_PORT, ""), mailbox)) {
             InetSocketAddress own = Loopback.at(port.start());
-            port.members(Map.of(new ServerId(stock), List.of(stockAddress)));
+            port.setMembers(Map.of(new ServerId(stock), List.of(stockAddress)));
 
             QuorumPeer peer = stockPeer(stock, stockAddress, own, directory);
             ExecutorService looking = Executors.newSingleThreadExecutor();

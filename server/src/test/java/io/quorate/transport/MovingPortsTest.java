@@ -59,14 +59,14 @@ final class MovingPortsTest {
         InetSocketAddress there = Loopback.vacant();
         ElectionPort two = started(2, before, mailbox);
         ElectionPort other = started(id, there, others);
-        two.members(Map.of(new ServerId(id), List.of(there)));
-        other.members(Map.of(new ServerId(2), List.of(before)));
+        two.setMembers(Map.of(new ServerId(id), List.of(there)));
+        other.setMembers(Map.of(new ServerId(2), List.of(before)));
         other.notify(new ServerId(2), notification(1));
         assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(1));
 
         two.listenAt(List.of(after), List.of());
         assertThat(Loopback.accepts(before.getPort())).isFalse();
-        other.members(Map.of(new ServerId(2), List.of(after)));
+        other.setMembers(Map.of(new ServerId(2), List.of(after)));
         other.notify(new ServerId(2), notification(2));
         Event.NotificationReceived received;
         do {
@@ -82,14 +82,14 @@ final class MovingPortsTest {
     void aServerThatMissedItsMoveIsReachedAtItsOldAddress(long id) throws Exception {
         InetSocketAddress before = Loopback.vacant();
         ElectionPort two = started(2, Loopback.vacant(), new Mailbox());
-        two.members(Map.of(new ServerId(id), List.of(before)));
+        two.setMembers(Map.of(new ServerId(id), List.of(before)));
         two.notify(new ServerId(id), notification(5));
-        two.members(Map.of(new ServerId(id), List.of(Loopback.vacant())));
+        two.setMembers(Map.of(new ServerId(id), List.of(Loopback.vacant())));
         two.listenAt(List.of(Loopback.vacant()), List.of());
 
         Mailbox mailbox = new Mailbox();
         ElectionPort back = started(id, before, mailbox);
-        back.members(Map.of(new ServerId(2), List.of(Loopback.vacant())));
+        back.setMembers(Map.of(new ServerId(2), List.of(Loopback.vacant())));
         assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(5));
     }
 

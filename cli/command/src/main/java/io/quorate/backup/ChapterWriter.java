@@ -96,8 +96,8 @@ final class ChapterWriter implements AutoCloseable {
         }
 
         @Override
-        public Tree built(Zxid zxid) {
-            history = new HistoryReplay(snapshots.built(zxid));
+        public Tree build(Zxid zxid) {
+            history = new HistoryReplay(snapshots.build(zxid));
             return history.tree();
         }
 

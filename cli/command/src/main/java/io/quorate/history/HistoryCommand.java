@@ -96,7 +96,7 @@ public final class HistoryCommand implements Callable<Integer> {
             line.text("zxid", change.header().zxid().toString());
             line.text("session", change.header().session().toString());
             line.text("path", change.path());
-            line.text("what", change.what());
+            line.text("what", change.description());
             data(line, "before", change.before());
             data(line, "after", change.after());
             line.text("detail", change.detail());

@@ -31,7 +31,7 @@ final class ZnodeChangeText {
                 .append("  ")
                 .append(change.path())
                 .append(' ')
-                .append(change.what());
+                .append(change.description());
         if (change.after() != null) {
             line.append(": ").append(value(change.after()));
         }

@@ -63,7 +63,7 @@ final class HistoryPage {
                 continue;
             }
             Fields fields = new Fields()
-                    .with("what", change.what())
+                    .with("what", change.description())
                     .with("time", change.header().timeMillis())
                     .with("zxid", change.header().zxid().toString())
                     .with("session", change.header().session().toString())

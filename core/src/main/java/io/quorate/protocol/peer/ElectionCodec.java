@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 ///                separated by '|'; very old servers send only their id, which is not negative
 ///
 /// notification   int state, long leader, long zxid, long round, long peerEpoch, int version, int length,
-///                configuration in UTF-8, optionally a {@link ReadLimit}
+///                configuration in UTF-8, optionally a {@link TxnLimitField}
 /// ```
 public final class ElectionCodec {
     /// The maximum accepted length of a notification.
@@ -59,7 +59,7 @@ public final class ElectionCodec {
         } else {
             out.writeInt(FORMAT_WITH_CONFIG);
             out.writeString(notification.config());
-            ReadLimit.write(notification.maxTxnBytes(), out);
+            TxnLimitField.write(notification.maxTxnBytes(), out);
         }
         return out.toByteArray();
     }
@@ -85,7 +85,7 @@ public final class ElectionCodec {
             return new ElectionNotification(state, vote, version, "");
         }
         String config = in.readNonNullString("configuration of a notification");
-        return new ElectionNotification(state, vote, version, config, ReadLimit.read(in));
+        return new ElectionNotification(state, vote, version, config, TxnLimitField.read(in));
     }
 
     private static ServerState readState(JuteReader in) {

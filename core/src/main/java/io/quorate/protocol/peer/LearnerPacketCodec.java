@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 /// REQUEST                     -1                           long session, int cxid, int type, the request's body
 /// ```
 ///
-/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link ReadLimit}.
+/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField}.
 final class LearnerPacketCodec {
     private static final int TOUCH_BYTES = 12;
     private static final int OLDEST_PROTOCOL_VERSION = 1;
@@ -77,7 +77,7 @@ final class LearnerPacketCodec {
         int protocolVersion = data.remaining() < Integer.BYTES ? OLDEST_PROTOCOL_VERSION : data.readInt();
         long configVersion = data.remaining() < Long.BYTES ? 0 : data.readLong();
         return new PeerMessage.LearnerInfo(
-                observer, packet.zxid().epoch(), server, protocolVersion, configVersion, ReadLimit.read(data));
+                observer, packet.zxid().epoch(), server, protocolVersion, configVersion, TxnLimitField.read(data));
     }
 
     private static void writeLearnerInfo(PeerMessage.LearnerInfo info, JuteWriter out) {
@@ -86,7 +86,7 @@ final class LearnerPacketCodec {
         out.writeLong(info.server().value());
         out.writeInt(info.protocolVersion());
         out.writeLong(info.configVersion());
-        ReadLimit.write(info.maxTxnBytes(), out);
+        TxnLimitField.write(info.maxTxnBytes(), out);
         Packet.endData(begin, List.of(), out);
     }
 

@@ -238,7 +238,7 @@ public final class RequestPipeline {
     /// leader's support, because a leader without it would never reply.
     private Request hideUnsupported(Request received, Upstream leader) {
         boolean supported = settings.writes().extensions()
-                && (leader.takesExtensions() || !Extensions.needsLeaderSupport(received));
+                && (leader.supportsExtensions() || !Extensions.needsLeaderSupport(received));
         return supported ? received : Extensions.asUnsupported(received);
     }
 
@@ -246,7 +246,7 @@ public final class RequestPipeline {
         if (upstream == null || !settings.writes().extensions()) {
             return FeatureNodes.NONE;
         }
-        return upstream.takesExtensions() ? allFeatures : localFeatures;
+        return upstream.supportsExtensions() ? allFeatures : localFeatures;
     }
 
     /// Whether the eager ACL check rejects the write without involving the leader. It applies only if the client

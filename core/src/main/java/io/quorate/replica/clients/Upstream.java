@@ -24,7 +24,7 @@ public interface Upstream {
     void revalidate(SessionId session, int timeoutMillis);
 
     /// Whether the leader supports extension operations that write.
-    boolean takesExtensions();
+    boolean supportsExtensions();
 
     /// Records activity of the session, which postpones its expiry.
     void touch(SessionId session, int timeoutMillis);

@@ -315,7 +315,7 @@ public final class Broadcast implements Upstream {
     }
 
     @Override
-    public boolean takesExtensions() {
+    public boolean supportsExtensions() {
         return settings.writes().extensions();
     }
 

@@ -140,7 +140,7 @@ public final class ObserverMaster {
                 .forEach(this::drop);
         observer.onLearnerInfo(info);
         observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-        send(observer, observer.leaderInfo(epoch, leader.takesExtensions()));
+        send(observer, observer.leaderInfo(epoch, leader.supportsExtensions()));
     }
 
     private void onAckEpoch(Learner observer, PeerMessage.AckEpoch ack) {

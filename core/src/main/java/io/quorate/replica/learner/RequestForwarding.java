@@ -45,7 +45,7 @@ public final class RequestForwarding implements Upstream {
     }
 
     @Override
-    public boolean takesExtensions() {
+    public boolean supportsExtensions() {
         return supportsExtensions;
     }
 

@@ -101,7 +101,7 @@ public final class ReadOnly implements Role, Upstream {
 
     /// Extension writes are rejected like all other writes, not treated as unknown operations.
     @Override
-    public boolean takesExtensions() {
+    public boolean supportsExtensions() {
         return true;
     }
 

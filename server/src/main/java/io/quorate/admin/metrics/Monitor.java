@@ -74,7 +74,7 @@ public final class Monitor {
         QuotaMetrics.emit(stats.quotas(), monitor::put);
         monitor.put(
                 "quota_exceeded_error_per_namespace",
-                new NumberSet(stats.measurements().quotaRejections().now(), true));
+                new NumberSet(stats.measurements().quotaRejections().snapshot(), true));
         UnsupportedMetrics.emit(monitor::put);
         return monitor.values;
     }

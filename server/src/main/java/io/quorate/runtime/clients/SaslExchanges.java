@@ -40,7 +40,7 @@ public final class SaslExchanges {
         this.inbox = inbox;
     }
 
-    public void negotiate(Effect.EvaluateSaslToken request) {
+    public void evaluate(Effect.EvaluateSaslToken request) {
         Conversation conversation = conversations.computeIfAbsent(request.connection(), ignored -> new Conversation());
         threads.execute(() -> inbox.accept(
                 new Event.SaslEvaluated(request.connection(), request.xid(), conversation.evaluate(request.token()))));

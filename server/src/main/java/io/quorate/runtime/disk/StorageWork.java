@@ -77,7 +77,7 @@ public final class StorageWork {
                 directory.epochs().current(),
                 loaded.mayVote(),
                 new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
-                directory.peerLimits().read());
+                directory.peerTxnLimits().read());
     }
 
     /// Executes the commands in order, and reports each result as soon as it is durable.
@@ -120,7 +120,8 @@ public final class StorageWork {
             case Effect.SaveConfigurations(Configurations configurations) ->
                 Invariant.requireNonNull(membership, "no membership files to save %s", configurations)
                         .save(configurations);
-            case Effect.SavePeerTxnLimits(var bytes) -> directory.peerLimits().write(bytes);
+            case Effect.SavePeerTxnLimits(var bytes) ->
+                directory.peerTxnLimits().write(bytes);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);

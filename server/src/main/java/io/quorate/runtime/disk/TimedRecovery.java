@@ -26,8 +26,8 @@ public final class TimedRecovery implements TreeLoader<Tree> {
     }
 
     @Override
-    public Tree built(Zxid zxid) {
-        Tree built = recovery.built(zxid);
+    public Tree build(Zxid zxid) {
+        Tree built = recovery.build(zxid);
         logBeganNanos = System.nanoTime();
         return built;
     }

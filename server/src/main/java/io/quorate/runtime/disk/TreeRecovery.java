@@ -25,7 +25,7 @@ public final class TreeRecovery implements TreeLoader<Tree> {
     }
 
     @Override
-    public Tree built(Zxid zxid) {
+    public Tree build(Zxid zxid) {
         return builder.build(zxid);
     }
 

@@ -93,14 +93,14 @@ public final class EffectExecutor {
             case Effect.CloseConnection(var connection, var reason, var detail) ->
                 clients.closeConnection(connection, reason, detail);
 
-            case Effect.EvaluateSaslToken token -> sasl.negotiate(token);
+            case Effect.EvaluateSaslToken token -> sasl.evaluate(token);
             case Effect.EndSaslExchange(var connection) -> sasl.end(connection);
 
             case Effect.SendNotification(var to, var notification) ->
                 peers(effect).notify(to, notification);
-            case Effect.ConnectToLeader connect -> peers(effect).dial(connect);
+            case Effect.ConnectToLeader connect -> peers(effect).connect(connect);
             case Effect.AcceptLearners(boolean open) -> peers(effect).quorum().acceptLearners(open);
-            case Effect.ConnectToObserverMaster connect -> peers(effect).dial(connect);
+            case Effect.ConnectToObserverMaster connect -> peers(effect).connect(connect);
             case Effect.AcceptObservers(boolean open) -> peers(effect).quorum().acceptObservers(open);
             case Effect.SendToPeer(var link, var message) -> {
                 metrics.sent(message);
@@ -108,7 +108,7 @@ public final class EffectExecutor {
             }
             case Effect.SendSnapshot(var link, var tree, var alreadyReceived) ->
                 peers(effect).quorum().sendSnapshot(link, tree, alreadyReceived);
-            case Effect.SearchLog search -> peers(effect).scanLog(search);
+            case Effect.SearchLog search -> peers(effect).searchLog(search);
             case Effect.SendLog missed -> peers(effect).send(missed);
             case Effect.CloseLink(var link) -> peers(effect).quorum().drop(link);
 

@@ -157,7 +157,7 @@ public final class Peers {
                 .map(PeerAddress::host)
                 .collect(Collectors.toUnmodifiableSet());
         rebind(next.current().member(membership.self()));
-        election.members(electionAddresses(next));
+        election.setMembers(electionAddresses(next));
     }
 
     /// Returns each server's current and proposed election addresses. Skips a proposed address that another
@@ -206,12 +206,12 @@ public final class Peers {
         }
     }
 
-    public void dial(Effect.ConnectToLeader command) {
+    public void connect(Effect.ConnectToLeader command) {
         quorum.dial(command.link(), addresses(command.leader(), PeerAddress::quorumPort), command.timeoutMillis());
     }
 
     /// Assumes that all followers use the same `observerMasterPort` as this server.
-    public void dial(Effect.ConnectToObserverMaster command) {
+    public void connect(Effect.ConnectToObserverMaster command) {
         quorum.dial(
                 command.link(),
                 addresses(command.master(), ignored -> membership.observerMasterPort()),
@@ -219,7 +219,7 @@ public final class Peers {
     }
 
     /// Checks whether the log files hold the txns that a learner has missed.
-    public void scanLog(Effect.SearchLog command) {
+    public void searchLog(Effect.SearchLog command) {
         scanner.scan(command, () -> quorum.has(command.link()));
     }
 

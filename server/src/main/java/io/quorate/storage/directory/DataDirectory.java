@@ -183,8 +183,8 @@ public final class DataDirectory implements Closeable {
     }
 
     /// The largest txn that each server of the ensemble can read.
-    public PeerLimitsFile peerLimits() {
-        return new PeerLimitsFile(disk, snapshotDirectory);
+    public PeerTxnLimitsFile peerTxnLimits() {
+        return new PeerTxnLimitsFile(disk, snapshotDirectory);
     }
 
     /// Records this start on disk, durably, and returns its time, which is later than that of all earlier starts.

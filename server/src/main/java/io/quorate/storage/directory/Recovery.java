@@ -62,7 +62,7 @@ final class Recovery<T extends SnapshotSource> {
             T state;
             try {
                 snapshot.read(disk, settings.maxRecordBytes(), loader.begin());
-                state = loader.built(snapshot.zxid());
+                state = loader.build(snapshot.zxid());
             } catch (MalformedException | IOException failure) {
                 LOG.warn("The snapshot {} cannot be read: {}", snapshot, String.valueOf(failure.getMessage()));
                 damaged.add(snapshot.zxid());

@@ -13,7 +13,7 @@ public interface TreeLoader<T extends SnapshotSource> {
     SnapshotSink begin();
 
     /// The state of the snapshot that was read since {@link #begin}. `zxid` is from its file name.
-    T built(Zxid zxid);
+    T build(Zxid zxid);
 
     /// The state of a new server, at {@link Zxid#ZERO}.
     T empty();

@@ -9,7 +9,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.NumberFile;
-import io.quorate.storage.directory.PeerLimitsFile;
+import io.quorate.storage.directory.PeerTxnLimitsFile;
 import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.directory.StartTimes;
 import io.quorate.storage.log.LogFile;
@@ -156,7 +156,7 @@ public final class Inspection {
                                 EpochFiles.ACCEPTED,
                                 EpochFiles.CURRENT,
                                 StartTimes.NAME,
-                                PeerLimitsFile.NAME,
+                                PeerTxnLimitsFile.NAME,
                                 DataDirectory.LOCK)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }

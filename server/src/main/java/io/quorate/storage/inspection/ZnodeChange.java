@@ -28,7 +28,7 @@ public record ZnodeChange(
     }
 
     /// The type of the change as users and scripts see it.
-    public String what() {
+    public String description() {
         return switch (kind) {
             case CREATED -> "created";
             case DATA_CHANGED -> "changed";

@@ -54,7 +54,7 @@ final class HandshakeLimiter {
                 resumptions.get(),
                 requests.waits(),
                 requests.refusals(),
-                tokenDeficits.now(),
+                tokenDeficits.snapshot(),
                 throttle.dropProbability(),
                 waitingOutput);
     }

@@ -138,7 +138,7 @@ public final class ElectionPort implements AutoCloseable {
     /// Sets the servers and their election addresses. Only these are dialed. A removed server keeps its
     /// connection, but is not dialed again. A server that has moved may not know it yet, so its old address is
     /// tried too, unless another server has that address now.
-    public void members(Map<ServerId, List<InetSocketAddress>> addresses) {
+    public void setMembers(Map<ServerId, List<InetSocketAddress>> addresses) {
         Map<ServerId, List<InetSocketAddress>> copy = Map.copyOf(addresses);
         EventLoops.execute(loop, () -> {
             members = copy;

@@ -24,7 +24,7 @@ public final class IncomingSnapshots {
     }
 
     /// Adds the kept part of a snapshot to an ACKEPOCH; returns other messages unchanged. Thread-safe.
-    public PeerMessage withHeldPart(PeerMessage message) {
+    public PeerMessage withReceivedPart(PeerMessage message) {
         return message instanceof PeerMessage.AckEpoch ack
                 ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), received)
                 : message;

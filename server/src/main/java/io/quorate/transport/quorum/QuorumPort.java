@@ -109,7 +109,7 @@ public final class QuorumPort implements AutoCloseable {
     public void send(LinkId link, PeerMessage message) {
         Link target = links.get(link);
         if (target != null) {
-            encode(incomingSnapshots.withHeldPart(message));
+            encode(incomingSnapshots.withReceivedPart(message));
             // A COMMIT is not urgent for a learner that has logged the proposal, unless one of its clients is
             // waiting.
             target.packets().add(jute.buffer(), jute.size(), !(message instanceof PeerMessage.Commit));

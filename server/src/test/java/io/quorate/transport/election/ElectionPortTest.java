@@ -51,7 +51,7 @@ final class ElectionPortTest {
             mailboxes.put(new ServerId(id), inbox);
             members.put(new ServerId(id), List.of(Loopback.at(port.start())));
         }
-        ports.values().forEach(port -> port.members(members));
+        ports.values().forEach(port -> port.setMembers(members));
         ports.forEach((self, port) ->
                 members.keySet().forEach(other -> port.notify(other, notification(self.value()))));
         for (Mailbox inbox : mailboxes.values()) {
@@ -143,7 +143,7 @@ final class ElectionPortTest {
             three.start();
             InetSocketAddress place = InetSocketAddress.createUnresolved(
                     address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
-            three.members(Map.of(new ServerId(2), List.of(place)));
+            three.setMembers(Map.of(new ServerId(2), List.of(place)));
             three.notify(new ServerId(2), notification(3));
             assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
             three.close();
@@ -369,6 +369,6 @@ final class ElectionPortTest {
     }
 
     private static void members(ElectionPort port, long other, InetSocketAddress address) {
-        port.members(Map.of(new ServerId(other), List.of(address)));
+        port.setMembers(Map.of(new ServerId(other), List.of(address)));
     }
 }

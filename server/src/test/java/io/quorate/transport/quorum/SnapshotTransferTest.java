@@ -126,7 +126,7 @@ final class SnapshotTransferTest {
 
     private SnapshotPart offered() {
         var ack = new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty());
-        return ((PeerMessage.AckEpoch) incoming.withHeldPart(ack)).received();
+        return ((PeerMessage.AckEpoch) incoming.withReceivedPart(ack)).received();
     }
 
     private static byte[] rest(SnapshotMessage message) throws IOException {

@@ -89,7 +89,7 @@ public final class LoopTraffic {
         Map<OpCode, Distribution> all = new EnumMap<>(OpCode.class);
         for (OpCode op : OpCode.values()) {
             List<Distribution> parts = loops.stream()
-                    .map(loop -> loop.latency(op).now())
+                    .map(loop -> loop.latency(op).snapshot())
                     .filter(part -> part.count() > 0)
                     .toList();
             if (!parts.isEmpty()) {

@@ -282,7 +282,7 @@ final class InProcessServer {
                 // The test server does not log the reports for operators.
             }
             case Effect.StorageCommand order -> throw Invariant.violation("%s must go through the disk queue", order);
-            case Effect.EvaluateSaslToken token -> Objects.requireNonNull(sasl).negotiate(token);
+            case Effect.EvaluateSaslToken token -> Objects.requireNonNull(sasl).evaluate(token);
             case Effect.EndSaslExchange(var connection) ->
                 Objects.requireNonNull(sasl).end(connection);
             case Effect.SearchLog ignored ->

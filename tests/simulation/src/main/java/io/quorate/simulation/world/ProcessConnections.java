@@ -76,7 +76,7 @@ final class ProcessConnections {
     void send(LinkId link, PeerMessage message) {
         LinkEnd end = links.get(link);
         if (end != null) {
-            end.send(snapshots.withHeldPart(message));
+            end.send(snapshots.withReceivedPart(message));
         }
     }
 

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /// The largest txn that each server of the ensemble has announced it can read. The file has one line
 /// `server=bytes` per server, and a line with their checksum. ZooKeeper ignores it. For the storage thread
 /// only.
-public final class PeerLimitsFile {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerLimitsFile.class);
+public final class PeerTxnLimitsFile {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerTxnLimitsFile.class);
 
     public static final String NAME = "readers";
     private static final int MAX_BYTES = 64 * 1024;
@@ -28,7 +28,7 @@ public final class PeerLimitsFile {
     private final Path directory;
     private final Path path;
 
-    PeerLimitsFile(Disk disk, Path directory) {
+    PeerTxnLimitsFile(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
         path = directory.resolve(NAME);

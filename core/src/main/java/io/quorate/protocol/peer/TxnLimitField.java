@@ -10,10 +10,10 @@ import io.quorate.protocol.JuteWriter;
 /// ```
 ///
 /// ZooKeeper ignores these trailing bytes, and never sends them.
-final class ReadLimit {
+final class TxnLimitField {
     private static final long MARKER = 0x51756f7261746532L;
 
-    private ReadLimit() {}
+    private TxnLimitField() {}
 
     static void write(int bytes, JuteWriter out) {
         if (bytes > 0) {

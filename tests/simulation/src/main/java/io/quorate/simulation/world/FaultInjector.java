@@ -1,6 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.simulation.world.LinkEnd.SnapshotBreak;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -126,9 +127,11 @@ public final class FaultInjector {
         world.path(machine(from), machine(to)).slowDown(times);
     }
 
-    /// Breaks the next two snapshot transfers halfway. A fault at a random time would rarely hit a transfer.
+    /// Breaks the next two snapshot transfers halfway, lets the third resume, and breaks the fourth between its end
+    /// and NEWLEADER. A fault at a random time would rarely hit these moments.
     public void breakNextSnapshots() {
-        world.links().breakSnapshots(2);
+        world.links()
+                .breakSnapshots(SnapshotBreak.HALFWAY, SnapshotBreak.HALFWAY, SnapshotBreak.NONE, SnapshotBreak.AT_END);
     }
 
     /// Breaks the connections between two servers and drops the messages in flight.
@@ -253,7 +256,7 @@ public final class FaultInjector {
     public void endAllFaults() {
         heal();
         crashes.disarm();
-        world.links().breakSnapshots(0);
+        world.links().breakSnapshots();
         world.machines().forEach(Machine::endAllFaults);
         replaceDisks();
     }

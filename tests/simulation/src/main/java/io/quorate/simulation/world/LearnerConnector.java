@@ -4,8 +4,12 @@ import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.simulation.world.LinkEnd.SnapshotBreak;
 import io.quorate.zab.quorum.Member;
+import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -24,24 +28,24 @@ final class LearnerConnector {
     /// Connection attempts that were cancelled. Never iterated, so hash order cannot affect a run.
     private final Set<Attempt> cancelled = new HashSet<>();
 
-    private int snapshotsToBreak;
+    private Queue<SnapshotBreak> snapshotBreaks = new ArrayDeque<>();
 
     LearnerConnector(World world) {
         this.world = world;
     }
 
-    void breakSnapshots(int count) {
-        snapshotsToBreak = count;
+    /// Sets where each of the next snapshot transfers breaks.
+    void breakSnapshots(SnapshotBreak... breaks) {
+        snapshotBreaks = new ArrayDeque<>(List.of(breaks));
     }
 
-    /// Whether to break the snapshot transfer that starts now.
-    boolean breaksSnapshot() {
-        if (snapshotsToBreak == 0) {
-            return false;
+    /// Where to break the snapshot transfer that starts now.
+    SnapshotBreak nextSnapshotBreak() {
+        SnapshotBreak next = snapshotBreaks.isEmpty() ? SnapshotBreak.NONE : snapshotBreaks.remove();
+        if (next != SnapshotBreak.NONE) {
+            world.count("fault: snapshot transfer broken");
         }
-        snapshotsToBreak--;
-        world.count("fault: snapshot transfer broken");
-        return true;
+        return next;
     }
 
     void startConnecting(ServerProcess learner, LinkId link, ServerId to, boolean observes, long timeoutMillis) {

@@ -17,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /// One end of a connection between a learner and a leader. Messages travel in their real wire format.
 final class LinkEnd {
+    /// Where the link breaks during a snapshot transfer.
+    enum SnapshotBreak {
+        NONE,
+        HALFWAY,
+        AT_END
+    }
+
     private final ServerProcess owner;
     private final LinkId id;
     private final boolean atLearner;
@@ -134,11 +141,11 @@ final class LinkEnd {
         });
     }
 
-    void sendSnapshot(Effect.SendSnapshot order, boolean breakHalfway) {
-        sendInOrder(() -> sendSnapshotNow(order, breakHalfway));
+    void sendSnapshot(Effect.SendSnapshot order, SnapshotBreak fault) {
+        sendInOrder(() -> sendSnapshotNow(order, fault));
     }
 
-    private void sendSnapshotNow(Effect.SendSnapshot order, boolean breakHalfway) {
+    private void sendSnapshotNow(Effect.SendSnapshot order, SnapshotBreak fault) {
         JuteWriter stream = new JuteWriter();
         try (var message = new SnapshotMessage(new SharedSnapshotEncodings(), order.tree(), order.alreadyReceived())) {
             for (byte[] piece = message.next(); piece != null; piece = message.next()) {
@@ -149,14 +156,15 @@ final class LinkEnd {
             return;
         }
         far().snapshotInFlight = stream.toByteArray();
-        if (breakHalfway) {
-            out.send(stream.size() / 2, () -> {
+        out.send(fault == SnapshotBreak.HALFWAY ? stream.size() / 2 : stream.size(), () -> {
+            if (fault != SnapshotBreak.HALFWAY) {
+                far().snapshotArrived();
+            }
+            if (fault != SnapshotBreak.NONE) {
                 far().lost();
                 lost();
-            });
-        } else {
-            out.send(stream.size(), () -> far().snapshotArrived());
-        }
+            }
+        });
     }
 
     private void snapshotArrived() {

@@ -83,7 +83,7 @@ final class ProcessConnections {
     void sendSnapshot(Effect.SendSnapshot order) {
         LinkEnd end = links.get(order.link());
         if (end != null) {
-            end.sendSnapshot(order, world.links().breaksSnapshot());
+            end.sendSnapshot(order, world.links().nextSnapshotBreak());
         }
     }
 

@@ -68,7 +68,7 @@ maven() {
 
 # maven_errors LOG
 maven_errors() {
-  grep -E '^\[ERROR\]|^\[WARNING\] .*\.java:|^Caused by|^java\.lang\.' "$1" | awk '!seen[$0]++' | head -n 60 >&2
+  grep -aE '^\[ERROR\]|^\[WARNING\] .*\.java:' "$1" | awk '!seen[$0]++' | head -n 60 >&2
 }
 
 # changed_since FILE PATH...: whether FILE is missing, or older than a main source below one of the paths.

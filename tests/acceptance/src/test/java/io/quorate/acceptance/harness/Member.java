@@ -263,21 +263,29 @@ public final class Member {
 
     /// Suspends the process (SIGSTOP). Its connections stay open, and the kernel still accepts data for it.
     public void freeze() {
-        signal("-STOP");
+        String pid = signal("-STOP");
+        // The signal takes effect when its thread is scheduled. Until then, the other threads keep running.
+        Eventually.holds(
+                this + " is suspended",
+                () -> Command.of("ps", "-o", "stat=", "-p", pid)
+                        .run()
+                        .succeeded()
+                        .strip()
+                        .startsWith("T"));
     }
 
     public void thaw() {
-        signal("-CONT");
+        String _ = signal("-CONT");
     }
 
-    private void signal(String signal) {
+    /// Returns the process id.
+    private String signal(String signal) {
         if (!(server instanceof RunningServer.Forked(Process process)) || !process.isAlive()) {
             throw new IllegalStateException(this + " is not a running process; call asProcess() before its start");
         }
-        String _ = Command.of("kill", signal, Long.toString(process.pid()))
-                .in(directory())
-                .run()
-                .succeeded();
+        String pid = Long.toString(process.pid());
+        String _ = Command.of("kill", signal, pid).in(directory()).run().succeeded();
+        return pid;
     }
 
     /// Kills without waiting, so that several servers die at the same time; {@link #kill} must follow.

@@ -107,6 +107,8 @@ async function sign(page) {
   await panel.getByLabel('password').fill('wander');
   await page.keyboard.press('Enter');
   await page.getByText('Wrong password for alice.').waitFor();
+  // A refresh during the first attempt replaces the form with an empty one.
+  await panel.getByLabel('user').fill('alice');
   await panel.getByLabel('password').fill('wonder');
   await page.keyboard.press('Enter');
   await page.getByText('Signed in as alice').waitFor();

@@ -171,6 +171,16 @@ public sealed interface Effect {
     /// @param failure why the restore failed; empty on success
     record Restored(Zxid zxid, String failure) implements Report {}
 
+    /// The reply to a {@link Event.HandOverRequested} that cannot be carried out.
+    record HandOverRefused(String reason) implements Report {}
+
+    /// The server has stopped holding its clients: it serves again, or none of them could wait any longer.
+    ///
+    /// @param kept the number of connections that continue
+    /// @param closed the number of connections that the server closed instead
+    /// @param resentWrites the number of writes that the former leader had not committed
+    record HoldEnded(long millis, int kept, int closed, int resentWrites) implements Report {}
+
     /// A problem that needs an operator's attention.
     record Warning(String message) implements Report {}
 }

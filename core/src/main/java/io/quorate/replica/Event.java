@@ -142,6 +142,13 @@ public sealed interface Event {
     /// An operator closes the session of a client that is connected to this server.
     record SessionTerminated(SessionId session) implements ForEveryRole {}
 
+    /// An operator, or the server's shutdown, asks for another leader. On success, the status shows the new leader
+    /// soon; otherwise the result is {@link Effect.HandOverRefused}.
+    ///
+    /// @param successor a follower forwards the request to its leader. With null, only the leader itself acts,
+    /// and chooses the most up-to-date follower
+    record HandOverRequested(@Nullable ServerId successor) implements ForEveryRole {}
+
     /// An operator asks to replace the ensemble's state with `tree`. The result is {@link Effect.Restored}.
     record RestoreRequested(Tree tree) implements ForEveryRole {}
 }

@@ -28,10 +28,11 @@ public record Settings(
         WriteSettings writes,
         CleanerSettings cleaner,
         MembershipSettings membership,
+        FailoverSettings failover,
         long seed) {
     public static final long MIN_TXN_CACHE_BYTES = 8L << 20;
 
-    /// Uses the same txn size limit for all servers, and the minimum txn cache.
+    /// Uses the same txn size limit for all servers, the minimum txn cache, and ZooKeeper's failover.
     public Settings(
             ServerId self,
             boolean standalone,
@@ -68,6 +69,30 @@ public record Settings(
                 writes,
                 cleaner,
                 membership,
+                FailoverSettings.OFF,
+                seed);
+    }
+
+    public Settings with(FailoverSettings other) {
+        return new Settings(
+                self,
+                standalone,
+                tickMillis,
+                initLimitTicks,
+                syncLimitTicks,
+                peers,
+                minSessionTimeoutMillis,
+                maxSessionTimeoutMillis,
+                snapshots,
+                recentTxns,
+                txnCacheBytes,
+                txns,
+                service,
+                auth,
+                writes,
+                cleaner,
+                membership,
+                other,
                 seed);
     }
 

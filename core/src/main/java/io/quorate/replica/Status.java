@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// @param epoch the current epoch
 /// @param config the active configuration
 /// @param pastDigests the tree's digests after selected txns
+/// @param holding whether the server does not serve, but keeps its client connections and holds their requests
+/// @param inSync the voters that keep up with the leader, including the leader, in ascending order. Empty if this
+/// server cannot know: it has no working leader, or the leader runs ZooKeeper or an earlier release
 public record Status(
         ServerState state,
         String phase,
@@ -34,7 +37,44 @@ public record Status(
         Learners learners,
         int outstandingProposals,
         EnsembleConfig config,
-        PastDigests pastDigests) {
+        PastDigests pastDigests,
+        boolean holding,
+        List<ServerId> inSync) {
+    /// A status without held clients, and without knowledge of the other voters.
+    public Status(
+            ServerState state,
+            String phase,
+            boolean serving,
+            boolean readOnly,
+            boolean standalone,
+            @Nullable ServerId leader,
+            @Nullable ServerId master,
+            long epoch,
+            Zxid zxid,
+            Counts counts,
+            Learners learners,
+            int outstandingProposals,
+            EnsembleConfig config,
+            PastDigests pastDigests) {
+        this(
+                state,
+                phase,
+                serving,
+                readOnly,
+                standalone,
+                leader,
+                master,
+                epoch,
+                zxid,
+                counts,
+                learners,
+                outstandingProposals,
+                config,
+                pastDigests,
+                false,
+                List.of());
+    }
+
     /// The active configuration as clients see it.
     public String configText() {
         return config.text();

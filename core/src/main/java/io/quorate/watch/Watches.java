@@ -112,6 +112,12 @@ public final class Watches {
         return true;
     }
 
+    /// Whether `watcher` has any watch.
+    public boolean hasWatcher(long watcher) {
+        Watcher state = watchers.get(watcher);
+        return state != null && !state.isEmpty();
+    }
+
     /// Removes a watcher and all its watches.
     public void removeWatcher(long watcher) {
         Watcher state = watchers.get(watcher);

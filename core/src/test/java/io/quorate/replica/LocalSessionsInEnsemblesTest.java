@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
+import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
@@ -213,7 +214,7 @@ class LocalSessionsInEnsemblesTest {
         begin(NewSessions.UPGRADABLE);
         TestClient client = ensemble.connectedClient("c", FOLLOWER);
         assertThat(created(client, "/e", 1)).isEqualTo(ErrorCode.OK);
-        GlobalSessions.Origin there = new GlobalSessions.Origin(ensemble.server(FOLLOWER).id, 5);
+        ServerId there = ensemble.server(FOLLOWER).id;
         TestEnsemble.Server leader = ensemble.server(LEADER);
         GlobalSessions sessions = new GlobalSessions(
                 ensemble.settings(leader.id),
@@ -226,7 +227,7 @@ class LocalSessionsInEnsemblesTest {
 
         assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.OK);
         assertThat(sessions.checkWrite(local, write, there)).isEqualTo(ErrorCode.OK);
-        assertThat(sessions.checkWrite(local, write, new GlobalSessions.Origin(ensemble.server(OTHER).id, 6)))
+        assertThat(sessions.checkWrite(local, write, ensemble.server(OTHER).id))
                 .as("a local session of another server")
                 .isEqualTo(ErrorCode.SESSION_EXPIRED);
         sessions.setClosing(global);

@@ -251,6 +251,7 @@ final class TestEnsemble {
                 writes,
                 cleaner,
                 membership,
+                FailoverSettings.OFF,
                 random.nextLong());
     }
 

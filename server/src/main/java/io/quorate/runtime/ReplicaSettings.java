@@ -1,5 +1,6 @@
 package io.quorate.runtime;
 
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.TxnSizeLimits;
@@ -32,6 +33,7 @@ public final class ReplicaSettings {
                 config.znodes().writes(),
                 config.znodes().cleaner(),
                 membership.settings(),
+                FailoverSettings.DEFAULT,
                 seed);
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 ///                separated by '|'; very old servers send only their id, which is not negative
 ///
 /// notification   int state, long leader, long zxid, long round, long peerEpoch, int version, int length,
-///                configuration in UTF-8, optionally a {@link TxnLimitField}
+///                configuration in UTF-8, optionally a {@link TxnLimitField} and a {@link FailoverFlag}
 /// ```
 public final class ElectionCodec {
     /// The maximum accepted length of a notification.
@@ -60,6 +60,7 @@ public final class ElectionCodec {
             out.writeInt(FORMAT_WITH_CONFIG);
             out.writeString(notification.config());
             TxnLimitField.write(notification.maxTxnBytes(), out);
+            FailoverFlag.write(notification.suspectsLeader(), out);
         }
         return out.toByteArray();
     }
@@ -85,7 +86,7 @@ public final class ElectionCodec {
             return new ElectionNotification(state, vote, version, "");
         }
         String config = in.readNonNullString("configuration of a notification");
-        return new ElectionNotification(state, vote, version, config, TxnLimitField.read(in));
+        return new ElectionNotification(state, vote, version, config, TxnLimitField.read(in), FailoverFlag.read(in));
     }
 
     private static ServerState readState(JuteReader in) {

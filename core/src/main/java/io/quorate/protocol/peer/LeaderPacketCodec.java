@@ -9,6 +9,7 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The packets that a leader sends:
@@ -16,7 +17,8 @@ import java.util.List;
 /// ```
 /// type                zxid                    data
 /// LEADERINFO          start of the new epoch  int protocolVersion, then optionally a long: EXTENSIONS_MARKER, or
-///                                             the first epoch with 40-bit counters if the version supports them
+///                                             the first epoch with 40-bit counters if the version supports them;
+///                                             then optionally a FailoverFlag, int timeoutMillis, byte logsSessionMoves
 /// DIFF                last of the diff        -
 /// TRUNC               last txn to keep        -
 /// SNAP                of the snapshot         - or a SnapshotPart; the snapshot, or its missing part, follows
@@ -29,6 +31,9 @@ import java.util.List;
 /// PING                last proposed           -
 /// REVALIDATE          -1                      long session, byte valid
 /// SYNC                0                       -
+/// HANDOVER            -1                      long successor
+/// HANDOVERREFUSED     -1                      the reason in UTF-8
+/// INSYNC              -1                      { long server }...
 /// ```
 final class LeaderPacketCodec {
     /// Signals that the leader supports the extension operations. ZooKeeper learners ignore data after the
@@ -55,6 +60,10 @@ final class LeaderPacketCodec {
             case Packet.PING -> new PeerMessage.LeaderPing(zxid);
             case Packet.REVALIDATE -> readRevalidated(packet.requireData());
             case Packet.SYNC -> new PeerMessage.Synced();
+            case Packet.HANDOVER -> new PeerMessage.HandOver(readDesignatedLeader(packet));
+            case Packet.HANDOVERREFUSED ->
+                new PeerMessage.HandOverRefused(new String(packet.requireData().readRest(), StandardCharsets.UTF_8));
+            case Packet.INSYNC -> readInSync(packet.requireData());
             default -> new PeerMessage.Unrecognized(packet.type());
         };
     }
@@ -89,6 +98,14 @@ final class LeaderPacketCodec {
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Synced ignored -> Packet.write(Packet.SYNC, Zxid.ZERO, out);
+            case PeerMessage.HandOver(ServerId successor) ->
+                Packet.writeServers(Packet.HANDOVER, List.of(successor), out);
+            case PeerMessage.HandOverRefused(String reason) -> {
+                int begin = Packet.beginData(Packet.HANDOVERREFUSED, Packet.NO_ZXID, out);
+                out.writeBytes(reason.getBytes(StandardCharsets.UTF_8));
+                Packet.endData(begin, List.of(), out);
+            }
+            case PeerMessage.InSync(List<ServerId> voters) -> Packet.writeServers(Packet.INSYNC, voters, out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }
     }
@@ -98,14 +115,31 @@ final class LeaderPacketCodec {
         boolean hasTrailer = data.remaining() >= Long.BYTES;
         boolean extensions = hasTrailer && data.readLong() == EXTENSIONS_MARKER;
         boolean longCounters = hasTrailer && !extensions && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
-        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, extensions, longCounters);
+        PeerMessage.Failover failover = !longCounters && FailoverFlag.read(data)
+                ? new PeerMessage.Failover(Math.max(0, data.readInt()), data.readBoolean())
+                : null;
+        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, extensions, longCounters, failover);
+    }
+
+    private static PeerMessage.FromLeader readInSync(JuteReader data) {
+        List<ServerId> voters = new ArrayList<>();
+        while (data.remaining() > 0) {
+            voters.add(new ServerId(data.readLong()));
+        }
+        return new PeerMessage.InSync(voters);
     }
 
     private static void writeLeaderInfo(PeerMessage.LeaderInfo info, JuteWriter out) {
         int begin = Packet.beginData(Packet.LEADERINFO, Zxid.startOf(info.newEpoch()), out);
         out.writeInt(info.protocolVersion());
-        if (info.extensions()) {
-            out.writeLong(EXTENSIONS_MARKER);
+        PeerMessage.Failover failover = info.failover();
+        if (info.extensions() || failover != null) {
+            out.writeLong(info.extensions() ? EXTENSIONS_MARKER : 0);
+        }
+        if (failover != null) {
+            FailoverFlag.write(true, out);
+            out.writeInt(failover.timeoutMillis());
+            out.writeBoolean(failover.logsSessionMoves());
         }
         Packet.endData(begin, List.of(), out);
     }

@@ -25,9 +25,11 @@ import java.util.OptionalLong;
 /// PING                        that of the leader's ping    { long session, int timeoutMillis }...
 /// REVALIDATE                  -1                           long session, int timeoutMillis
 /// REQUEST                     -1                           long session, int cxid, int type, the request's body
+/// HANDOVERREQUEST             -1                           long successor
 /// ```
 ///
-/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField}.
+/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField}
+/// and a {@link FailoverFlag}.
 final class LearnerPacketCodec {
     private static final int TOUCH_BYTES = 12;
     private static final int OLDEST_PROTOCOL_VERSION = 1;
@@ -44,6 +46,9 @@ final class LearnerPacketCodec {
             case Packet.PING -> new PeerMessage.LearnerPing(packet.zxid(), readTouched(packet));
             case Packet.REVALIDATE -> readRevalidate(packet.requireData());
             case Packet.REQUEST -> readForward(packet);
+            case Packet.HANDOVERREQUEST ->
+                new PeerMessage.HandOverRequest(
+                        new ServerId(packet.requireData().readLong()));
             default -> new PeerMessage.Unrecognized(packet.type());
         };
     }
@@ -66,6 +71,8 @@ final class LearnerPacketCodec {
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Forward forward -> writeForward(forward, out);
+            case PeerMessage.HandOverRequest(ServerId successor) ->
+                Packet.writeServers(Packet.HANDOVERREQUEST, List.of(successor), out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }
     }
@@ -77,7 +84,13 @@ final class LearnerPacketCodec {
         int protocolVersion = data.remaining() < Integer.BYTES ? OLDEST_PROTOCOL_VERSION : data.readInt();
         long configVersion = data.remaining() < Long.BYTES ? 0 : data.readLong();
         return new PeerMessage.LearnerInfo(
-                observer, packet.zxid().epoch(), server, protocolVersion, configVersion, TxnLimitField.read(data));
+                observer,
+                packet.zxid().epoch(),
+                server,
+                protocolVersion,
+                configVersion,
+                TxnLimitField.read(data),
+                FailoverFlag.read(data));
     }
 
     private static void writeLearnerInfo(PeerMessage.LearnerInfo info, JuteWriter out) {
@@ -87,6 +100,7 @@ final class LearnerPacketCodec {
         out.writeInt(info.protocolVersion());
         out.writeLong(info.configVersion());
         TxnLimitField.write(info.maxTxnBytes(), out);
+        FailoverFlag.write(info.supportsFailover(), out);
         Packet.endData(begin, List.of(), out);
     }
 

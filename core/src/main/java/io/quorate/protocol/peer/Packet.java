@@ -1,6 +1,7 @@
 package io.quorate.protocol.peer;
 
 import io.quorate.model.Identity;
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.AclCodec;
 import io.quorate.protocol.JuteReader;
@@ -30,6 +31,12 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     static final int LEADERINFO = 17;
     static final int ACKEPOCH = 18;
     static final int INFORMANDACTIVATE = 19;
+
+    // ZooKeeper lacks these types. They are sent only to a server that has announced its support.
+    static final int HANDOVER = 1001;
+    static final int HANDOVERREQUEST = 1002;
+    static final int HANDOVERREFUSED = 1003;
+    static final int INSYNC = 1004;
 
     static final int TYPE_AND_ZXID_BYTES = 12;
 
@@ -88,5 +95,12 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
         for (Identity identity : identities) {
             AclCodec.writeIdentity(identity, out);
         }
+    }
+
+    /// Appends a packet whose data are server ids.
+    static void writeServers(int type, List<ServerId> servers, JuteWriter out) {
+        int begin = beginData(type, NO_ZXID, out);
+        servers.forEach(server -> out.writeLong(server.value()));
+        endData(begin, List.of(), out);
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /// The messages between a leader and its learners, one record per packet type and direction.
 public sealed interface PeerMessage {
@@ -24,14 +25,26 @@ public sealed interface PeerMessage {
     /// FOLLOWERINFO or OBSERVERINFO: the first packet of a learner.
     ///
     /// @param maxTxnBytes the largest txn that the learner can read; 0 if not sent
+    /// @param supportsFailover whether the learner reads {@link Failover} and the packets that ZooKeeper lacks
     record LearnerInfo(
             boolean observer,
             long acceptedEpoch,
             ServerId server,
             int protocolVersion,
             long configVersion,
-            int maxTxnBytes)
+            int maxTxnBytes,
+            boolean supportsFailover)
             implements FromLearner {
+        public LearnerInfo(
+                boolean observer,
+                long acceptedEpoch,
+                ServerId server,
+                int protocolVersion,
+                long configVersion,
+                int maxTxnBytes) {
+            this(observer, acceptedEpoch, server, protocolVersion, configVersion, maxTxnBytes, false);
+        }
+
         public LearnerInfo(
                 boolean observer, long acceptedEpoch, ServerId server, int protocolVersion, long configVersion) {
             this(observer, acceptedEpoch, server, protocolVersion, configVersion, 0);
@@ -42,8 +55,17 @@ public sealed interface PeerMessage {
     ///
     /// @param extensions whether the leader supports the extension operations; ZooKeeper never does
     /// @param longCounters whether the ensemble uses zxids with 40-bit counters, as proposed for ZooKeeper
-    record LeaderInfo(long newEpoch, int protocolVersion, boolean extensions, boolean longCounters)
-            implements FromLeader {
+    /// @param failover null if the leader or the learner runs ZooKeeper or an earlier release
+    record LeaderInfo(
+            long newEpoch,
+            int protocolVersion,
+            boolean extensions,
+            boolean longCounters,
+            @Nullable Failover failover) implements FromLeader {
+        public LeaderInfo(long newEpoch, int protocolVersion, boolean extensions, boolean longCounters) {
+            this(newEpoch, protocolVersion, extensions, longCounters, null);
+        }
+
         public LeaderInfo(long newEpoch, int protocolVersion, boolean extensions) {
             this(newEpoch, protocolVersion, extensions, false);
         }
@@ -52,6 +74,12 @@ public sealed interface PeerMessage {
             this(newEpoch, protocolVersion, false);
         }
     }
+
+    /// What a learner can rely on in this epoch.
+    ///
+    /// @param timeoutMillis the leader pings several times within this time; 0 if it pings only twice per tick
+    /// @param logsSessionMoves whether the leader commits a txn before a session may resume on another server
+    record Failover(int timeoutMillis, boolean logsSessionMoves) {}
 
     /// ACKEPOCH. `currentEpoch` is empty (-1 on the wire) if the learner had already accepted this epoch and
     /// must not be counted again.
@@ -112,6 +140,22 @@ public sealed interface PeerMessage {
 
     /// REQUEST: a client's write, forwarded with the identities of its connection.
     record Forward(SessionId session, int cxid, Request request, List<Identity> identities) implements SessionMessage {}
+
+    /// HANDOVER: the leader proposes nothing more, and `successor` leads the next epoch.
+    record HandOver(ServerId successor) implements FromLeader {}
+
+    /// HANDOVERREQUEST: an operator asks through this follower that `successor` becomes the leader.
+    record HandOverRequest(ServerId successor) implements FromLearner {}
+
+    /// HANDOVERREFUSED: the leader's reply if it cannot hand over.
+    record HandOverRefused(String reason) implements FromLeader {}
+
+    /// INSYNC: the voters that keep up with the leader, including the leader. Sent when they change.
+    record InSync(List<ServerId> voters) implements FromLeader {
+        public InSync {
+            voters = List.copyOf(voters);
+        }
+    }
 
     /// An unknown packet type. Both sides ignore it.
     record Unrecognized(int type) implements FromLearner, FromLeader {}

@@ -56,18 +56,14 @@ final class AuditReporter {
 
     /// The outcome of writes in flight is still reported, so that a client cannot hide a write by disconnecting.
     void onDisconnect(Client client) {
-        if (level() != Audit.NOTHING && hasWritesInFlight(client)) {
+        if (level() != Audit.NOTHING && client.hasWritesInFlight()) {
             disconnected
                     .computeIfAbsent(client.session(), ignored -> new ArrayList<>())
                     .add(client);
         }
     }
 
-    private static boolean hasWritesInFlight(Client client) {
-        return client.queue().stream().anyMatch(Client.PendingRequest::awaitsTxn);
-    }
-
-    /// Called when the server stops serving: it will not learn the outcome of the writes in flight.
+    /// Called when no txn can follow for the writes in flight, or the server will not see it.
     void clear() {
         disconnected.clear();
     }
@@ -86,7 +82,7 @@ final class AuditReporter {
                 onReply(client, write.request(), applied.result().error(), applied.result());
             }
         }
-        clients.removeIf(client -> !hasWritesInFlight(client));
+        clients.removeIf(client -> !client.hasWritesInFlight());
         if (txn.txn() instanceof Txn.CloseSession) {
             disconnected.remove(session);
             reportDeletedEphemerals(session, applied);

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class Client {
     /// A pending request. If `awaitsLeader`, it completes when the leader has processed it; otherwise it
     /// completes when it reaches the head of the queue.
-    record PendingRequest(int xid, Request request, boolean awaitsLeader) {
+    ///
+    /// @param identities those that the client had when it sent the request
+    record PendingRequest(int xid, Request request, boolean awaitsLeader, List<Identity> identities) {
         boolean awaitsTxn() {
             return awaitsLeader && request.op().kind() == OpCode.Kind.WRITE;
         }
@@ -30,8 +32,17 @@ final class Client {
         }
 
         private PendingRequest completed() {
-            return new PendingRequest(xid, request, false);
+            return new PendingRequest(xid, request, false, identities);
         }
+    }
+
+    /// Whether this is still the session's newest connection, as far as the txns show.
+    enum Ownership {
+        OWNER,
+        /// Another connection has written since this one did. It may be an older or a newer connection.
+        UNCERTAIN,
+        /// The session has resumed on another server.
+        MOVED
     }
 
     private final ConnectionId connection;
@@ -44,7 +55,13 @@ final class Client {
     private final PendingQueue<PendingRequest> queue = new PendingQueue<>();
     private List<Identity> identities;
     private @Nullable Caller caller;
-    private boolean open;
+    private Ownership ownership = Ownership.OWNER;
+
+    /// The connect request until it is accepted.
+    private Event.@Nullable ClientHandshake handshake;
+
+    private long openedAtNanos;
+    private long lastRequestNanos;
     private boolean knowsFeatures;
     private boolean closing;
     private boolean evaluatingSasl;
@@ -59,6 +76,7 @@ final class Client {
             int timeoutMillis,
             boolean readOnly) {
         this.readOnly = readOnly;
+        this.handshake = handshake;
         connection = handshake.connection();
         address = handshake.address();
         internal = handshake.internal();
@@ -103,11 +121,49 @@ final class Client {
 
     /// Whether the connect response has been sent.
     boolean isOpen() {
-        return open;
+        return handshake == null;
     }
 
-    void markOpen() {
-        open = true;
+    /// The connect request; null once the connect response has been sent.
+    Event.@Nullable ClientHandshake handshake() {
+        return handshake;
+    }
+
+    void markOpen(long nowNanos) {
+        handshake = null;
+        openedAtNanos = nowNanos;
+        lastRequestNanos = nowNanos;
+    }
+
+    long openedAtNanos() {
+        return openedAtNanos;
+    }
+
+    void onRequest(long nowNanos) {
+        lastRequestNanos = nowNanos;
+    }
+
+    long lastRequestNanos() {
+        return lastRequestNanos;
+    }
+
+    Ownership ownership() {
+        return ownership;
+    }
+
+    /// A move is final: the client has a newer connection.
+    void setOwnership(Ownership shown) {
+        if (ownership != Ownership.MOVED) {
+            ownership = shown;
+        }
+    }
+
+    boolean hasWritesInFlight() {
+        return queue.stream().anyMatch(PendingRequest::awaitsTxn);
+    }
+
+    boolean knowsFeatures() {
+        return knowsFeatures;
     }
 
     /// The client has asked to close its local session. Later requests are ignored.

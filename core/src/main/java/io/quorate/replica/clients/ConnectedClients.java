@@ -99,15 +99,20 @@ final class ConnectedClients {
         }
     }
 
+    /// A copy of the list of clients, oldest connection first.
+    List<Client> all() {
+        return byConnection.values().stream()
+                .sorted(Comparator.comparingLong(client -> client.connection().value()))
+                .toList();
+    }
+
     /// Closes all connections, so that the clients move to another server.
     void closeAll() {
-        byConnection.values().stream()
-                .sorted(Comparator.comparingLong(client -> client.connection().value()))
-                .forEach(client -> {
-                    outbox.emit(new Effect.CloseConnection(
-                            client.connection(), DisconnectReason.NOT_SERVING, "the server has stopped serving"));
-                    endSaslExchange(client);
-                });
+        all().forEach(client -> {
+            outbox.emit(new Effect.CloseConnection(
+                    client.connection(), DisconnectReason.NOT_SERVING, "the server has stopped serving"));
+            endSaslExchange(client);
+        });
         byConnection.clear();
         bySession.clear();
         watches = watches.emptyCopy();

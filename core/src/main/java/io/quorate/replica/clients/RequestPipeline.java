@@ -2,23 +2,16 @@ package io.quorate.replica.clients;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ErrorCode;
-import io.quorate.model.Invariant;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.operation.EagerAclCheck;
 import io.quorate.operation.Extensions;
-import io.quorate.operation.FeatureNodes;
-import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
-import io.quorate.operation.ReadSettings;
-import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
@@ -27,17 +20,13 @@ import io.quorate.replica.NewSessions;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
-import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Applied;
-import io.quorate.tree.Change;
-import io.quorate.tree.TxnResult;
 import io.quorate.watch.Watches;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,12 +36,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The requests of a session are answered in order. A read waits only for earlier writes of its own session. A
 /// write is sent to the leader immediately and is answered when its txn has been applied on this server.
+/// Between two leaders, a {@link Hold} keeps the clients.
 public final class RequestPipeline {
-    private static final Request IMPLICIT_SYNC = new Request.PathOnly(OpCode.SYNC, "/");
+    static final Request IMPLICIT_SYNC = new Request.PathOnly(OpCode.SYNC, "/");
+
+    private final ServerContext context;
 
     private final Settings settings;
     private final History history;
-    private final Membership membership;
+
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final ConnectedClients clients;
@@ -61,16 +53,20 @@ public final class RequestPipeline {
     private final LocalSessions localSessions;
     private final AuditReporter audit;
     private final ArrayDeque<Client> syncing = new ArrayDeque<>();
-    private final ReadSettings reads;
-    private final FeatureNodes allFeatures;
-    private final FeatureNodes localFeatures;
     private final LargeReadThrottle throttle;
+    private final Replies replies;
+
+    /// At most one of these two is set.
     private @Nullable Upstream upstream;
 
+    private @Nullable Hold hold;
+    private long sessionsRenewedNanos = Long.MIN_VALUE;
+
     public RequestPipeline(ServerContext context) {
+        this.context = context;
         settings = context.settings();
         history = context.history();
-        membership = context.membership();
+
         clock = context.clock();
         outbox = context.outbox();
         audit = new AuditReporter(settings, outbox);
@@ -78,21 +74,88 @@ public final class RequestPipeline {
         handshakes = new SessionHandshakes(context, clients);
         authentication = new ClientAuthentication(settings, outbox, clients);
         localSessions = context.localSessions();
-        reads = settings.service().reads();
-        throttle = new LargeReadThrottle(reads.room());
-        boolean extendedTypes = settings.writes().extendedTypes();
-        allFeatures = FeatureNodes.of(true, extendedTypes, reads.requestBytes());
-        localFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
+        throttle = new LargeReadThrottle(settings.service().reads().room());
+        replies = new Replies(context, clients, handshakes, audit, throttle);
     }
 
-    /// Starts serving clients. Writes and syncs go to `upstream`.
-    public void open(Upstream upstream) {
-        this.upstream = upstream;
+    // ---- serving, holding and closing
+
+    /// Starts serving clients, after the held ones have caught up. Writes and syncs go to `leader`.
+    public void open(Upstream leader) {
+        replies.setLeader(leader);
+        if (hold == null) {
+            serve(leader);
+        } else if (hold.catchUp(leader)) {
+            resume(hold, leader);
+        }
+    }
+
+    private void serve(Upstream leader) {
+        upstream = leader;
         localSessions.touchAll(clock.nowMillis());
     }
 
-    /// Stops serving and closes all client connections.
+    /// Continues in the order in which the requests arrived: those in flight, the held ones, the handshakes.
+    private void resume(Hold ended, Upstream leader) {
+        hold = null;
+        ended.closeClientsThatCannotContinue(leader);
+        audit.clear();
+        serve(leader);
+        int resentWrites = 0;
+        for (Client client : clients.all()) {
+            resentWrites += resend(client, leader);
+        }
+        ended.release(this::onRequest, this::onHandshake);
+        ended.report(resentWrites);
+    }
+
+    /// Sends the client's unanswered writes and syncs again, and returns the number of writes.
+    private int resend(Client client, Upstream leader) {
+        int writes = 0;
+        for (Client.PendingRequest pending : client.queue()) {
+            if (pending.awaitsTxn()) {
+                leader.write(client.session(), pending.xid(), pending.request(), pending.identities());
+                writes++;
+            } else if (pending.awaitsSync()) {
+                sync(client, pending.xid(), pending.request(), leader);
+            }
+        }
+        return writes;
+    }
+
+    /// The leader is lost. Holds the clients for the next one if that is enabled and safe; otherwise closes them.
+    public void hold() {
+        if (hold != null) {
+            hold.onLeaderLost();
+        } else if (upstream != null && mayHoldAfter(upstream)) {
+            hold = new Hold(context, clients, replies, upstream, sessionsRenewedNanos);
+            upstream = null;
+            handshakes.close();
+            syncing.clear();
+        } else {
+            close();
+        }
+    }
+
+    /// The leader cannot tell an observer master's clients from those of its observers. Only a logged move then
+    /// keeps an abandoned connection from writing after the session's newer connection.
+    private boolean mayHoldAfter(Upstream leader) {
+        return settings.failover().holdsClients()
+                && (leader.logsSessionMoves()
+                        || !settings.membership().observers().masters());
+    }
+
+    /// At this time, the leader knew of the activity of this server's sessions. It limits how long they are held.
+    public void onSessionsRenewed(long nanos) {
+        sessionsRenewedNanos = Math.max(sessionsRenewedNanos, nanos);
+    }
+
+    /// Stops serving or holding, and closes all client connections.
     public void close() {
+        if (hold != null) {
+            hold.abandon();
+            hold = null;
+        }
         upstream = null;
         clients.closeAll();
         audit.clear();
@@ -103,6 +166,10 @@ public final class RequestPipeline {
 
     public boolean isServing() {
         return upstream != null;
+    }
+
+    public boolean isHolding() {
+        return hold != null;
     }
 
     public int connections() {
@@ -120,11 +187,13 @@ public final class RequestPipeline {
     // ---- the handshake
 
     public void onHandshake(Event.ClientHandshake handshake) {
-        if (upstream == null) {
+        if (upstream != null) {
+            handshakes.onHandshake(handshake, upstream);
+        } else if (hold != null && hold.takesHandshakes()) {
+            hold.add(handshake);
+        } else {
             outbox.emit(new Effect.CloseConnection(
                     handshake.connection(), DisconnectReason.NOT_SERVING, "the server is not serving yet"));
-        } else {
-            handshakes.onHandshake(handshake, upstream);
         }
     }
 
@@ -138,13 +207,19 @@ public final class RequestPipeline {
     public void onSessionMoved(SessionId session) {
         Client client = clients.bySession(session);
         if (client != null && client.isOpen()) {
-            closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(session));
+            clients.closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(session));
         }
     }
 
-    /// Expires local sessions and retries deferred reads, but only while the server is serving.
+    /// Ends the hold of clients that cannot wait longer. While serving, expires local sessions and retries deferred
+    /// reads.
     public void onTick() {
-        if (upstream != null) {
+        if (hold != null) {
+            hold.expire();
+            if (hold.isOver()) {
+                close();
+            }
+        } else if (upstream != null) {
             handshakes.onTick();
             throttle.releaseDeferred((client, deferred) -> {
                 if (clients.isConnected(client)) {
@@ -156,6 +231,9 @@ public final class RequestPipeline {
     }
 
     public long wakeAtNanos() {
+        if (hold != null) {
+            return hold.wakeAtNanos();
+        }
         long expiryMillis = localSessions.nextExpiryMillis();
         long expiryNanos = upstream == null || expiryMillis == SessionTracker.NEVER
                 ? Long.MAX_VALUE
@@ -171,6 +249,9 @@ public final class RequestPipeline {
             clients.remove(client);
             throttle.remove(client);
         }
+        if (hold != null) {
+            hold.onDisconnect(connection);
+        }
     }
 
     /// Closes the session of a connected client, as if it had expired.
@@ -181,7 +262,8 @@ public final class RequestPipeline {
         }
         if (localSessions.contains(session)) {
             localSessions.remove(session);
-            closeConnection(client, DisconnectReason.SESSION_ENDED, "an operator closed session %s".formatted(session));
+            clients.closeConnection(
+                    client, DisconnectReason.SESSION_ENDED, "an operator closed session %s".formatted(session));
         } else {
             upstream.write(session, 0, new Request.Bare(OpCode.CLOSE_SESSION), client.identities());
         }
@@ -189,7 +271,14 @@ public final class RequestPipeline {
 
     public void onRequest(ConnectionId connection, int xid, Request received) {
         Client client = clients.byConnection(connection);
-        if (client == null || upstream == null || client.isClosing()) {
+        if (client == null || client.isClosing()) {
+            return;
+        }
+        client.onRequest(clock.nowNanos());
+        if (upstream == null) {
+            if (hold != null) {
+                hold.add(new Event.ClientRequest(connection, xid, received));
+            }
             return;
         }
         if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
@@ -209,7 +298,8 @@ public final class RequestPipeline {
             case Request.Auth auth -> authentication.authenticate(client, xid, auth);
             case Request.Malformed(OpCode op, String reason)
             when op == OpCode.AUTH || op == OpCode.SASL ->
-                closeConnection(client, DisconnectReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, reason));
+                clients.closeConnection(
+                        client, DisconnectReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, reason));
             case Request.Sasl sasl -> authentication.onSaslToken(client, xid, sasl);
             case Request ignored when !authentication.checkAuthenticated(client, xid) -> {
                 // The client was sent an error and disconnected.
@@ -217,14 +307,14 @@ public final class RequestPipeline {
             case Request ignored
             when failsEagerAclCheck(client, request, upstream) -> {
                 audit.onReply(client, request, ErrorCode.NO_AUTH, null);
-                send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
+                clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
             }
             default -> {
                 boolean awaitsLeader = submit(client, xid, request, upstream);
                 if (awaitsLeader || !client.queue().isEmpty()) {
-                    client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader));
+                    client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader, client.identities()));
                 } else {
-                    replyLocally(client, xid, request);
+                    replies.replyLocally(client, xid, request);
                 }
             }
         }
@@ -240,13 +330,6 @@ public final class RequestPipeline {
         boolean supported = settings.writes().extensions()
                 && (leader.supportsExtensions() || !Extensions.needsLeaderSupport(received));
         return supported ? received : Extensions.asUnsupported(received);
-    }
-
-    private FeatureNodes features() {
-        if (upstream == null || !settings.writes().extensions()) {
-            return FeatureNodes.NONE;
-        }
-        return upstream.supportsExtensions() ? allFeatures : localFeatures;
     }
 
     /// Whether the eager ACL check rejects the write without involving the leader. It applies only if the client
@@ -283,21 +366,25 @@ public final class RequestPipeline {
                 yield true;
             }
             case BARRIER -> {
-                syncing.add(client);
-                leader.sync(client.session(), xid, request, client.identities());
+                sync(client, xid, request, leader);
                 yield true;
             }
             case READ -> {
                 boolean synced =
                         settings.service().linearizableReads() && request.op().showsState();
                 if (synced) {
-                    syncing.add(client);
-                    leader.sync(client.session(), xid, IMPLICIT_SYNC, client.identities());
+                    sync(client, xid, request, leader);
                 }
                 yield synced;
             }
             case SESSION, INTERNAL -> false;
         };
+    }
+
+    /// @param request a sync, or a linearizable read
+    private void sync(Client client, int xid, Request request, Upstream leader) {
+        syncing.add(client);
+        leader.sync(client.session(), xid, request.op() == OpCode.SYNC ? request : IMPLICIT_SYNC, client.identities());
     }
 
     /// Upgrades a local session to a global one just before it creates an ephemeral znode.
@@ -310,63 +397,16 @@ public final class RequestPipeline {
         }
     }
 
-    /// Replies from local state. All earlier requests of the client have been answered.
-    private void replyLocally(Client client, int xid, Request request) {
-        if (request instanceof Request.Unknown) {
-            send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
-            closeConnection(
-                    client,
-                    DisconnectReason.UNKNOWN_OPERATION,
-                    "xid %d of session %s".formatted(xid, client.session()));
-        } else if (request.op() == OpCode.PING) {
-            // The reply always has the ping xid, regardless of the request's xid.
-            send(client, new ServerMessage.Reply(ClientCodec.PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
-        } else if (client.isClosing() && request.op() == OpCode.CLOSE_SESSION) {
-            localSessions.remove(client.session());
-            send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));
-            closeConnection(client, DisconnectReason.CLOSED_BY_CLIENT, "session %s".formatted(client.session()));
-        } else if (client.isReadOnly() && needsLeader(request)) {
-            audit.onReply(client, request, ErrorCode.NOT_READ_ONLY, null);
-            send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
-        } else {
-            ReadContext readContext = new ReadContext(
-                    history.tree(),
-                    clients.watches(),
-                    history.recentChanges(),
-                    settings.auth(),
-                    features(),
-                    settings.maxTxnBytes(),
-                    reads);
-            OperationResult outcome = Operations.read(request, client.caller(), readContext);
-            if (readContext.readsFeatureNode(request)) {
-                client.markFeaturesRead();
-            }
-            for (ServerMessage.Notification notification : outcome.missedEvents()) {
-                send(client, notification);
-            }
-            throttle.onResponse(outcome.response());
-            audit.onReply(client, request, outcome.error(), null);
-            send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
-        }
-    }
-
-    private static boolean needsLeader(Request request) {
-        return request.op().kind() == OpCode.Kind.WRITE || request.op().kind() == OpCode.Kind.BARRIER;
-    }
-
-    private void replyToQueuedRequests(Client client) {
-        while (!client.queue().isEmpty() && !client.queue().element().awaitsLeader()) {
-            Client.PendingRequest next = client.queue().remove();
-            replyLocally(client, next.xid(), next.request());
-        }
-    }
-
     // ---- results from the leader
 
     /// Completes the `count` oldest syncs.
     public void onSyncsCompleted(int count) {
         for (int i = 0; i < count; i++) {
-            completeOldestSync();
+            if (hold == null) {
+                completeOldestSync();
+            } else {
+                resume(hold, hold.rejoinedLeader());
+            }
         }
     }
 
@@ -374,91 +414,30 @@ public final class RequestPipeline {
         Client client = syncing.poll();
         if (client != null && clients.isConnected(client)) {
             client.completeOldestSync();
-            replyToQueuedRequests(client);
+            replies.replyToQueuedRequests(client);
         }
     }
 
-    /// A txn has been applied: sends the watch events first, then the reply.
+    /// A txn has been applied. While clients are held, it may not be committed yet.
     public void onCommit(LoggedTxn txn, Applied applied) {
-        for (Change change : applied.changes()) {
-            clients.triggerWatches(change, txn.zxid());
-        }
-        audit.onCommit(txn, applied);
-        Client client = clients.bySession(txn.header().session());
-        if (client == null) {
-            return;
-        }
-        switch (txn.txn()) {
-            case Txn.CreateSession ignored -> {
-                if (handshakes.awaitsNewSession(client)) {
-                    handshakes.accept(client);
-                }
-            }
-            case Txn.CloseSession ignored -> {
-                Client.PendingRequest head = client.queue().peek();
-                boolean byClient = head != null && head.request().op() == OpCode.CLOSE_SESSION;
-                replyToWrite(client, txn.header().cxid(), applied.result());
-                closeConnection(
-                        client,
-                        byClient ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED,
-                        "session %s".formatted(client.session()));
-            }
-            case Txn.Failed ignored
-            when handshakes.awaitsNewSession(client) ->
-                handshakes.refuseSession(client, "the session could not be created");
-            case Txn.ZnodeTxn ignored -> replyToWrite(client, txn.header().cxid(), applied.result());
-            case Txn.Multi ignored -> replyToWrite(client, txn.header().cxid(), applied.result());
-            case Txn.Failed ignored -> replyToWrite(client, txn.header().cxid(), applied.result());
+        if (hold == null) {
+            replies.onCommit(txn, applied);
+        } else {
+            hold.onApplied(txn, applied);
         }
     }
 
-    private void replyToWrite(Client client, int cxid, TxnResult result) {
-        Client.PendingRequest head = client.queue().peek();
-        if (head == null || !head.awaitsTxn() || head.xid() != cxid) {
-            // The request was sent through another server, before the session moved here.
-            return;
-        }
-        if (result.error() == ErrorCode.SESSION_MOVED) {
-            closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(client.session()));
-            return;
-        }
-        client.queue().remove();
-        OperationResult outcome = result.type() == OpCode.RECONFIG && result.error() == ErrorCode.OK
-                ? reconfigResponse(result)
-                : Operations.reply(head.request(), result);
-        ErrorCode error = translateError(client, outcome.error());
-        audit.onReply(client, head.request(), error, result);
-        send(client, new ServerMessage.Reply(cxid, zxid(), error, outcome.response()));
-        if (result.type() != OpCode.CLOSE_SESSION) {
-            // Requests that follow a closeSession get no reply.
-            replyToQueuedRequests(client);
+    /// The txns after `zxid` have been removed from the history.
+    public void onTruncated(Zxid zxid) {
+        if (hold != null) {
+            hold.missedTxns().truncate(zxid);
         }
     }
 
-    /// The reply to a reconfig: this server's active configuration, as a read would return it.
-    private OperationResult reconfigResponse(TxnResult result) {
-        byte[] text = membership.configText().getBytes(StandardCharsets.UTF_8);
-        return OperationResult.of(
-                new Response.Data(text, Invariant.requireNonNull(result.stat(), "no stat in %s", result)));
-    }
-
-    /// ZooKeeper's leader reports an expired session when a local session tries to create an ephemeral znode.
-    /// This replaces that error with the accurate one.
-    private ErrorCode translateError(Client client, ErrorCode error) {
-        return error == ErrorCode.SESSION_EXPIRED && localSessions.contains(client.session())
-                ? ErrorCode.EPHEMERAL_ON_LOCAL_SESSION
-                : error;
-    }
-
-    private Zxid zxid() {
-        return history.tree().zxid();
-    }
-
-    private void send(Client client, ServerMessage message) {
-        clients.send(client, message);
-    }
-
-    private void closeConnection(Client client, DisconnectReason reason, String detail) {
-        clients.closeConnection(client, reason, detail);
+    /// A snapshot has replaced the history.
+    public void onSnapshotReceived() {
+        if (hold != null) {
+            hold.missedTxns().markIncomplete();
+        }
     }
 }

@@ -171,7 +171,7 @@ final class SessionHandshakes {
     }
 
     void accept(Client client) {
-        client.markOpen();
+        client.markOpen(clock.nowNanos());
         SessionId session = client.session();
         ConnectResponse response = new ConnectResponse(
                 client.timeoutMillis(), session, session.password(), client.hasReadOnlyFlag(), client.isReadOnly());

@@ -26,6 +26,10 @@ public interface Upstream {
     /// Whether the leader supports extension operations that write.
     boolean supportsExtensions();
 
+    /// Whether the leader commits a {@link SessionMove} txn before a session resumes on another server. Such a leader
+    /// also keeps a server's sessions when that server reconnects.
+    boolean logsSessionMoves();
+
     /// Records activity of the session, which postpones its expiry.
     void touch(SessionId session, int timeoutMillis);
 }

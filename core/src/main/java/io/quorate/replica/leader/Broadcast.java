@@ -22,7 +22,9 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.clients.SessionMove;
 import io.quorate.replica.clients.Upstream;
+import io.quorate.replica.state.AfterTxn;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
@@ -44,9 +46,6 @@ import org.jspecify.annotations.Nullable;
 /// The leader's broadcast phase: turns each write into a txn, proposes it, and commits it when a quorum has
 /// acknowledged it.
 public final class Broadcast implements Upstream {
-    /// The owner of a session whose client is connected to the leader itself.
-    private static final long OWNER_SELF = 0;
-
     private final Settings settings;
     private final History history;
     private final Membership membership;
@@ -58,7 +57,11 @@ public final class Broadcast implements Upstream {
     private final LearnerSupervision supervision;
     private final OutstandingProposals proposals;
     private final GlobalSessions sessions;
-    private final GlobalSessions.Origin localOrigin;
+
+    /// The replies to revalidations: for learners after a commit, and for this server's clients after an applied txn.
+    private final AfterTxn forwardedRevalidations = new AfterTxn();
+
+    private final AfterTxn localRevalidations = new AfterTxn();
     private final PendingSyncs pendingSyncs;
     private final ContainerCleaner cleaner;
     private final WriteWarnings warnings;
@@ -83,7 +86,7 @@ public final class Broadcast implements Upstream {
         supervision =
                 new LearnerSupervision(settings, history, clock, outbox, learners, proposals::quorumConfigs, drop);
         sessions = new GlobalSessions(settings, context.localSessions(), clock);
-        localOrigin = new GlobalSessions.Origin(settings.self(), OWNER_SELF);
+
         pendingSyncs = new PendingSyncs(proposals::quorumConfigs, settings.self());
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         warnings = new WriteWarnings() {
@@ -120,9 +123,7 @@ public final class Broadcast implements Upstream {
                 orphanedOwners.add(owner);
             }
         });
-        if (settings.service().leaderServes()) {
-            pipeline.open(this);
-        }
+
         if (settings.auth().closedRoot() && tree.zxid().equals(Zxid.ZERO)) {
             // This is the very first txn, so no client request can precede it.
             append(SessionId.NONE, 0, new Txn.SetAcl("/", Acl.READ_ONLY, 1));
@@ -144,7 +145,7 @@ public final class Broadcast implements Upstream {
 
     @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        propose(new PendingWrite(session, cxid, request, identities), localOrigin);
+        propose(new PendingWrite(session, cxid, request, identities), settings.self());
     }
 
     public void onForwardedRequest(Learner learner, PeerMessage.Forward forward) {
@@ -156,16 +157,16 @@ public final class Broadcast implements Upstream {
         if (server != null) {
             propose(
                     new PendingWrite(forward.session(), forward.cxid(), forward.request(), forward.identities()),
-                    new GlobalSessions.Origin(server, learner.link().value()));
+                    server);
         }
     }
 
     /// A write that has not been turned into a txn yet.
     private record PendingWrite(SessionId session, int cxid, Request request, List<Identity> identities) {}
 
-    private void propose(PendingWrite write, GlobalSessions.Origin from) {
+    private void propose(PendingWrite write, ServerId from) {
         if (proposals.isClosed()) {
-            // Return before a new session is tracked. The client will reconnect under the next leader.
+            // Return before a new session is tracked. The write is sent again to the next leader.
             return;
         }
         ErrorCode sessionError = sessions.checkWrite(write.session(), write.request(), from);
@@ -218,7 +219,6 @@ public final class Broadcast implements Upstream {
 
     private void append(SessionId session, int cxid, Txn txn) {
         if (proposals.isClosed()) {
-            // The client will reconnect under the next leader.
             return;
         }
         if (nextZxid.counter() > settings.peers().epoch().last()) {
@@ -244,11 +244,20 @@ public final class Broadcast implements Upstream {
 
     /// Commits the proposals that have a quorum, applies the durable ones, and sends their replies.
     public void commit() {
-        proposals.commitAcknowledged(zxid -> sendSyncReplies(pendingSyncs.completeForwardedBefore(zxid)));
-        history.apply(
-                proposals.committed(),
-                next -> pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(next)),
-                this::onApplied);
+        proposals.commitAcknowledged(this::beforeCommit);
+        forwardedRevalidations.runUpTo(proposals.committed());
+        history.apply(proposals.committed(), this::beforeApplying, this::onApplied);
+        localRevalidations.runUpTo(history.tree().zxid());
+    }
+
+    private void beforeCommit(Zxid next) {
+        forwardedRevalidations.runBefore(next);
+        sendSyncReplies(pendingSyncs.completeForwardedBefore(next));
+    }
+
+    private void beforeApplying(Zxid next) {
+        localRevalidations.runBefore(next);
+        pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(next));
     }
 
     /// Starts a ping round for unconfirmed syncs, then answers the completed syncs. The round starts first
@@ -287,13 +296,47 @@ public final class Broadcast implements Upstream {
 
     @Override
     public void revalidate(SessionId session, int timeoutMillis) {
-        pipeline.onRevalidated(session, sessions.claim(session, timeoutMillis, OWNER_SELF));
+        revalidate(
+                session,
+                timeoutMillis,
+                settings.self(),
+                localRevalidations,
+                valid -> pipeline.onRevalidated(session, valid));
     }
 
     public void revalidate(Learner learner, PeerMessage.Revalidate request) {
-        boolean valid = sessions.claim(
-                request.session(), request.timeoutMillis(), learner.link().value());
-        send(learner, new PeerMessage.Revalidated(request.session(), valid));
+        ServerId server = learner.server();
+        if (server != null) {
+            revalidate(
+                    request.session(),
+                    request.timeoutMillis(),
+                    server,
+                    forwardedRevalidations,
+                    valid -> send(learner, new PeerMessage.Revalidated(request.session(), valid)));
+        }
+    }
+
+    /// A move is committed before the client learns of it, and the reply precedes every later txn.
+    private void revalidate(
+            SessionId session, int timeoutMillis, ServerId server, AfterTxn replies, Consumer<Boolean> reply) {
+        boolean moves = sessions.mayBeConnectedElsewhere(session, server);
+        boolean valid = sessions.claim(session, timeoutMillis, server);
+        if (!logsSessionMoves()) {
+            reply.accept(valid);
+            return;
+        }
+        if (valid && moves) {
+            append(session, SessionMove.CXID, SessionMove.TXN);
+        }
+        if (!proposals.isClosed() && failure == null) {
+            // Otherwise the move may not be logged, and the next leader decides.
+            replies.add(history.lastLogged(), () -> reply.accept(valid));
+        }
+    }
+
+    @Override
+    public boolean logsSessionMoves() {
+        return settings.failover().holdsClients() && !settings.standalone();
     }
 
     public SortedMap<Long, List<SessionId>> expiries() {
@@ -362,11 +405,15 @@ public final class Broadcast implements Upstream {
         append(SessionId.NONE, 0, prepare(new PendingWrite(SessionId.NONE, 0, delete, List.of())));
     }
 
+    /// Whether the epoch should end, long before the zxid counter is exhausted.
+    public boolean isEpochEnding() {
+        return nextZxid.counter() > settings.peers().epoch().handOver();
+    }
+
     /// Steps down long before the zxid counter is exhausted, when no proposal is outstanding. The followers are
     /// then up to date, so the next epoch starts quickly.
     private @Nullable Sentence stepDownIfIdle() {
-        long limit = settings.peers().epoch().handOver();
-        return nextZxid.counter() > limit && proposals.outstanding() == 0
+        return isEpochEnding() && proposals.outstanding() == 0
                 ? Sentence.of(
                         "epoch %d has reached %d txns, and no proposal is outstanding",
                         nextZxid.epoch(), nextZxid.counter() - 1)

@@ -19,18 +19,15 @@ import java.util.SortedMap;
 ///
 /// If local sessions are enabled, the leader also receives writes of sessions that it does not know. It accepts
 /// them only from the server that created the session.
+///
+/// A session belongs to a server, not to its link, so that the server can keep its clients while it reconnects. The
+/// leader closes a server's former link when the new one arrives.
 public final class GlobalSessions {
     private final Settings settings;
     private final LocalSessions localSessions;
     private final ReplicaClock clock;
     private final SessionTracker tracker;
     private final RecentlyClosedSessions recentlyClosed = new RecentlyClosedSessions();
-
-    /// Where a request came from.
-    ///
-    /// @param server the server that sent it to the leader
-    /// @param owner the id of the link to that server
-    public record Origin(ServerId server, long owner) {}
 
     public GlobalSessions(Settings settings, LocalSessions localSessions, ReplicaClock clock) {
         this.settings = settings;
@@ -47,21 +44,21 @@ public final class GlobalSessions {
     /// Checks whether the session may write through `from`, and starts tracking a new session.
     ///
     /// @return `OK`, or the error for the write
-    public ErrorCode checkWrite(SessionId session, Request request, Origin from) {
+    public ErrorCode checkWrite(SessionId session, Request request, ServerId from) {
         if (request instanceof Request.CreateSession(int timeoutMillis)) {
             tracker.add(session, timeoutMillis, clock.nowMillis());
-            tracker.setOwner(session, from.owner());
+            tracker.setOwner(session, from.value());
             return ErrorCode.OK;
         }
         if (!tracker.isAlive(session)) {
-            return request.op() != OpCode.CLOSE_SESSION && mayBeLocal(session, from.server())
+            return request.op() != OpCode.CLOSE_SESSION && mayBeLocal(session, from)
                     ? ErrorCode.OK
                     : ErrorCode.SESSION_EXPIRED;
         }
         long owner = tracker.owner(session);
         if (owner == SessionTracker.NO_OWNER) {
-            tracker.setOwner(session, from.owner());
-        } else if (owner != from.owner() && request.op() != OpCode.CLOSE_SESSION) {
+            tracker.setOwner(session, from.value());
+        } else if (owner != from.value() && request.op() != OpCode.CLOSE_SESSION) {
             return ErrorCode.SESSION_MOVED;
         }
         return ErrorCode.OK;
@@ -91,12 +88,19 @@ public final class GlobalSessions {
     /// Touches the session and makes `owner` its owner.
     ///
     /// @return false if the session does not exist
-    boolean claim(SessionId session, int timeoutMillis, long owner) {
+    boolean claim(SessionId session, int timeoutMillis, ServerId owner) {
         boolean alive = touch(session, timeoutMillis);
         if (alive) {
-            tracker.setOwner(session, owner);
+            tracker.setOwner(session, owner.value());
         }
         return alive;
+    }
+
+    /// Whether a server other than `server` may have a connection of the session. Behind an observer master, that is
+    /// always possible.
+    boolean mayBeConnectedElsewhere(SessionId session, ServerId server) {
+        return tracker.owner(session) != server.value()
+                || settings.membership().observers().masters();
     }
 
     /// Returns the expired sessions. The caller must close each of them with a txn.

@@ -6,7 +6,9 @@ import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.state.Silence;
 import io.quorate.zab.quorum.Configurations;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The state that a leader or observer master keeps for one connected learner.
@@ -43,6 +45,14 @@ public final class Learner {
     private boolean observer;
     private boolean supportsLongCounters;
     private boolean reportsTxnLimit;
+    private boolean supportsFailover;
+
+    /// Null unless the learner gets heartbeats.
+    private @Nullable Silence silence;
+
+    /// The last INSYNC packet that the learner was sent.
+    private List<ServerId> knownInSync = List.of();
+
     private Stage stage = Stage.CONNECTED;
     private Zxid lastZxid = Zxid.ZERO;
     private SnapshotPart partialSnapshot = SnapshotPart.NONE;
@@ -63,6 +73,7 @@ public final class Learner {
     private long oldestSentAtNanos;
     private @Nullable Zxid newestUnacked;
     private long newestSentAtNanos;
+    private long ackLatencyNanos;
 
     public Learner(LinkId link, long nowNanos) {
         this.link = link;
@@ -102,13 +113,45 @@ public final class Learner {
         observer = info.observer();
         supportsLongCounters = info.protocolVersion() >= PeerCodec.LONG_COUNTERS_VERSION;
         reportsTxnLimit = info.maxTxnBytes() > 0;
+        supportsFailover = info.supportsFailover();
         stage = Stage.INFO_RECEIVED;
     }
 
     /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no extensions flag,
     /// because it would read the flag as the first epoch with such counters.
-    public PeerMessage.LeaderInfo leaderInfo(long epoch, boolean extensions) {
-        return new PeerMessage.LeaderInfo(epoch, PROTOCOL_VERSION, extensions && !supportsLongCounters);
+    public PeerMessage.LeaderInfo leaderInfo(long epoch, boolean extensions, PeerMessage.Failover failover) {
+        return new PeerMessage.LeaderInfo(
+                epoch,
+                PROTOCOL_VERSION,
+                extensions && !supportsLongCounters,
+                false,
+                supportsFailover ? failover : null);
+    }
+
+    /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.
+    boolean takesPartInFailover() {
+        return supportsFailover && stage == Stage.ACTIVE;
+    }
+
+    void startHeartbeats(Silence timer) {
+        silence = timer;
+    }
+
+    boolean getsHeartbeats() {
+        return silence != null;
+    }
+
+    /// Whether the learner has not answered its heartbeats in time.
+    boolean isSilent() {
+        return silence != null && silence.isTooLong();
+    }
+
+    List<ServerId> knownInSync() {
+        return knownInSync;
+    }
+
+    void setKnownInSync(List<ServerId> voters) {
+        knownInSync = voters;
     }
 
     /// Observers receive only committed txns and do not acknowledge them.
@@ -201,11 +244,21 @@ public final class Learner {
 
     public void onPacket(long nowNanos) {
         lastPacketNanos = nowNanos;
+        if (silence != null) {
+            silence.onPacket();
+        }
+    }
+
+    long lastPacketNanos() {
+        return lastPacketNanos;
     }
 
     /// Records progress of a large transfer to or from the learner.
     public void onTransferProgress(long nowNanos) {
         lastProgressNanos = nowNanos;
+        if (silence != null) {
+            silence.onPacket();
+        }
     }
 
     /// Whether a complete packet has been received since `nanos`.
@@ -242,10 +295,16 @@ public final class Learner {
 
     void onAck(Zxid zxid) {
         if (oldestUnacked != null && oldestUnacked.isAtMost(zxid)) {
+            ackLatencyNanos = lastPacketNanos - oldestSentAtNanos;
             oldestUnacked = newestUnacked != null && newestUnacked.isAfter(zxid) ? newestUnacked : null;
             oldestSentAtNanos = newestSentAtNanos;
             newestUnacked = null;
         }
+    }
+
+    /// How long the learner took to acknowledge a recent proposal.
+    long ackLatencyNanos() {
+        return ackLatencyNanos;
     }
 
     /// Whether a proposal sent before `nanos` is unacknowledged, and no transfer has made progress since then.

@@ -119,6 +119,10 @@ public final class ObserverMaster {
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> touched.forEach(leader::touch);
             case PeerMessage.Revalidate request -> leader.revalidate(link, request);
             case PeerMessage.Forward request -> leader.forward(link, request);
+            case PeerMessage.HandOverRequest ignored ->
+                send(
+                        observer,
+                        new PeerMessage.HandOverRefused("server %s is not the leader".formatted(settings.self())));
             case PeerMessage.Unrecognized(int type) ->
                 outbox.warn("Observer %s sent a packet of unknown type %d; the packet is ignored"
                         .formatted(observer.server(), type));
@@ -140,7 +144,10 @@ public final class ObserverMaster {
                 .forEach(this::drop);
         observer.onLearnerInfo(info);
         observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-        send(observer, observer.leaderInfo(epoch, leader.supportsExtensions()));
+        send(
+                observer,
+                observer.leaderInfo(
+                        epoch, leader.supportsExtensions(), new PeerMessage.Failover(0, leader.logsSessionMoves())));
     }
 
     private void onAckEpoch(Learner observer, PeerMessage.AckEpoch ack) {

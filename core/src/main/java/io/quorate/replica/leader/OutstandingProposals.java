@@ -135,6 +135,11 @@ public final class OutstandingProposals {
         }
     }
 
+    /// The last zxid that `server` has acknowledged.
+    Zxid ackedBy(ServerId server) {
+        return acks.of(server);
+    }
+
     public void removeAcksOf(ServerId server) {
         acks.remove(server);
     }

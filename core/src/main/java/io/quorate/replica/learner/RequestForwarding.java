@@ -34,6 +34,7 @@ public final class RequestForwarding implements Upstream {
     private final ArrayDeque<AnsweredSync> answeredSyncs = new ArrayDeque<>();
 
     private boolean supportsExtensions;
+    private boolean logsSessionMoves;
 
     public RequestForwarding(Consumer<PeerMessage.FromLearner> leader) {
         this.leader = leader;
@@ -47,6 +48,15 @@ public final class RequestForwarding implements Upstream {
     @Override
     public boolean supportsExtensions() {
         return supportsExtensions;
+    }
+
+    public void setLogsSessionMoves(boolean logs) {
+        logsSessionMoves = logs;
+    }
+
+    @Override
+    public boolean logsSessionMoves() {
+        return logsSessionMoves;
     }
 
     @Override

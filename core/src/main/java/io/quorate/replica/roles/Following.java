@@ -21,15 +21,19 @@ import io.quorate.replica.leader.Learner;
 import io.quorate.replica.leader.ObserverMaster;
 import io.quorate.replica.learner.DeferredSnapshot;
 import io.quorate.replica.learner.DigestCheck;
+import io.quorate.replica.learner.LeaderSuspicion;
 import io.quorate.replica.learner.LearnerRole;
 import io.quorate.replica.learner.ReceivedProposals;
+import io.quorate.replica.learner.Redials;
 import io.quorate.replica.learner.RequestForwarding;
+import io.quorate.replica.state.AfterTxn;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Applied;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +83,6 @@ public final class Following implements Role {
     /// The leader or, for an observer, possibly an observer master, which acts as its leader.
     private final ServerId leader;
 
-    private final LinkId link;
     private final RequestForwarding forwarding = new RequestForwarding(this::forwardToLeader);
     private final ObserverMaster observers;
     private final LearnerRole role;
@@ -87,6 +90,19 @@ public final class Following implements Role {
     private final DigestCheck digests;
     private final DeferredSnapshot deferredSnapshot;
 
+    private final LeaderSuspicion suspicion;
+    private final Redials redials = new Redials();
+
+    /// The leader's replies to revalidations, which wait until the txns before them are applied.
+    private final AfterTxn revalidations = new AfterTxn();
+
+    /// After a handover, LEADERINFO must arrive by this time.
+    private long contactByNanos;
+
+    private LinkId link;
+    private boolean leaderSupportsFailover;
+    private List<ServerId> inSync = List.of();
+    private @Nullable ServerId handedOverTo;
     private Phase phase = Phase.CONNECTING;
     private long epoch;
     private boolean epochSaveIssued;
@@ -107,8 +123,9 @@ public final class Following implements Role {
     private long deadlineNanos;
     private @Nullable Sentence failure;
 
-    Following(ServerContext context, RequestPipeline pipeline, ServerId elected) {
+    Following(ServerContext context, RequestPipeline pipeline, ServerId elected, long contactByNanos) {
         this.context = context;
+        this.contactByNanos = contactByNanos;
         settings = context.settings();
         history = context.history();
         clock = context.clock();
@@ -120,6 +137,7 @@ public final class Following implements Role {
         observers = new ObserverMaster(context, pipeline, forwarding);
         proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
         digests = new DigestCheck(history, outbox);
+        suspicion = new LeaderSuspicion(context, leader);
         boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver();
         deferredSnapshot = new DeferredSnapshot(settings, context.membership(), clock, defers);
         if (deferredSnapshot.isDeferred()) {
@@ -130,12 +148,17 @@ public final class Following implements Role {
     @Override
     public Role enter() {
         outbox.emit(new Effect.StateChanged(state(), roleName() + " - discovery"));
+        dial();
+        return this;
+    }
+
+    private void dial() {
+        redials.markDialed();
         int connectTicks = settings.peers().connectTicks();
         int limitTicks = connectTicks == 0 ? settings.initLimitTicks() : connectTicks;
         resetTimeout(limitTicks);
         long limitMillis = (long) limitTicks * settings.tickMillis();
         outbox.emit(role.connect(link, limitMillis));
-        return this;
     }
 
     @Override
@@ -144,7 +167,7 @@ public final class Following implements Role {
             case Event.LeaderConnected(LinkId eventLink) when eventLink.equals(link) -> sendLearnerInfo();
             case Event.FromLeader(LinkId eventLink, PeerMessage.FromLeader message)
             when eventLink.equals(link) -> {
-                resetTimeout();
+                onLeaderActivity();
                 if (truncating) {
                     buffer(message);
                 } else {
@@ -155,20 +178,17 @@ public final class Following implements Role {
             when eventLink.equals(link) -> {
                 context.membership().proposeFromSnapshot(tree);
                 history.install(tree);
+                pipeline.onSnapshotReceived();
                 proposals.startAt(tree.zxid());
             }
-            case Event.TransferProgress(LinkId eventLink) when eventLink.equals(link) -> resetTimeout();
-            case Event.LinkLost(LinkId eventLink)
-            when eventLink.equals(link) ->
-                fail(
-                        phase == Phase.DISCOVERY && context.election().vote().hasLongCounter()
-                                ? longCountersUnsupported()
-                                : Sentence.of("the link to leader %s broke", leader));
+            case Event.TransferProgress(LinkId eventLink) when eventLink.equals(link) -> onLeaderActivity();
+            case Event.LinkLost(LinkId eventLink) when eventLink.equals(link) -> onLinkLost();
             case Event.Tick ignored
             when clock.nowNanos() >= deferredSnapshot.requestAtNanos() ->
                 fail(Sentence.of("the epoch is established; reconnects to request a snapshot"));
             case Event.Tick ignored
-            when clock.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has timed out", leader));
+            when clock.nowNanos() >= Math.min(deadlineNanos, contactByNanos) ->
+                fail(Sentence.of("leader %s has timed out", leader));
             case Event.Tick ignored
             when phase == Phase.BROADCAST && context.disk().isStalled() ->
                 fail(Sentence.of("its disk does not complete writes"));
@@ -177,7 +197,11 @@ public final class Following implements Role {
             case Event.TruncationRefused(Zxid zxid) ->
                 failAndRequireSnapshot(
                         Sentence.of("cannot truncate the log to zxid %s, which it does not contain", zxid));
-            case Event.Tick ignored -> observers.onTick();
+            case Event.Tick ignored -> onTick();
+            case Event.NotificationReceived(ServerId from, var notification) -> {
+                suspicion.onNotification(from, notification);
+                leaveIfLeaderIsGone();
+            }
             case Event.LearnerConnected(LinkId eventLink) -> observers.onConnected(eventLink);
             case Event.FromLearner(LinkId eventLink, var message) -> observers.onPacket(eventLink, message);
             case Event.TransferProgress(LinkId eventLink) -> observers.onTransferProgress(eventLink);
@@ -194,6 +218,9 @@ public final class Following implements Role {
             // Skipped for a proposal, which can be neither acknowledged nor applied until it is flushed.
             advance();
         }
+        if (handedOverTo != null) {
+            return Looking.afterHandOver(context, pipeline, handedOverTo);
+        }
         if (failure != null) {
             return returnToLooking();
         }
@@ -201,6 +228,42 @@ public final class Following implements Role {
                         && proposals.committed().isAtMost(history.tree().zxid())
                 ? Looking.after(context, pipeline, successor)
                 : this;
+    }
+
+    private void onLeaderActivity() {
+        resetTimeout();
+        suspicion.onPacket();
+    }
+
+    private void onTick() {
+        observers.onTick();
+        if (clock.nowNanos() >= redials.dueAtNanos()) {
+            dial();
+        }
+        if (clock.nowNanos() >= suspicion.wakeAtNanos()) {
+            suspicion.onTick();
+            leaveIfLeaderIsGone();
+        }
+    }
+
+    private void leaveIfLeaderIsGone() {
+        if (suspicion.isConfirmed()) {
+            // The election need not wait for its vote.
+            context.election().onPeerLost(leader, clock.nowNanos());
+            fail(Sentence.of("leader %s has sent nothing for %d ms", leader, suspicion.silentMillis()));
+        }
+    }
+
+    private void onLinkLost() {
+        if (phase == Phase.DISCOVERY && context.election().vote().hasLongCounter()) {
+            fail(longCountersUnsupported());
+        } else if (phase == Phase.DISCOVERY && !redials.isExhausted()) {
+            phase = Phase.CONNECTING;
+            link = context.nextOutgoingLink();
+            redials.schedule(clock.nowNanos());
+        } else {
+            fail(Sentence.of("the link to leader %s broke", leader));
+        }
     }
 
     /// A leader that rejects this server closes the link and would do so again. The delay prevents a busy loop.
@@ -233,6 +296,23 @@ public final class Following implements Role {
         return observers.learners();
     }
 
+    @Override
+    public List<ServerId> inSync() {
+        return suspicion.isSuspected() ? List.of() : inSync;
+    }
+
+    @Override
+    public @Nullable String requestHandOver(@Nullable ServerId wanted) {
+        if (wanted == null || phase != Phase.BROADCAST || !role.knowsLeader()) {
+            return "this server is not the leader";
+        }
+        if (!leaderSupportsFailover) {
+            return "leader %s runs ZooKeeper or an earlier release, and cannot hand over".formatted(leader);
+        }
+        send(new PeerMessage.HandOverRequest(wanted));
+        return null;
+    }
+
     private String roleName() {
         return role.isObserver() ? "observing" : "following";
     }
@@ -248,7 +328,8 @@ public final class Following implements Role {
                 settings.self(),
                 Learner.PROTOCOL_VERSION,
                 context.membership().config().version(),
-                context.peerTxnLimits().ownBytes()));
+                context.peerTxnLimits().ownBytes(),
+                true));
     }
 
     private void onPacket(PeerMessage.FromLeader message) {
@@ -266,7 +347,10 @@ public final class Following implements Role {
             case PeerMessage.NewLeader(Zxid ignored, String config) -> onNewLeader(config);
             case PeerMessage.UpToDate ignored -> onUpToDate();
             case PeerMessage.LeaderPing(Zxid zxid) -> onPing(zxid);
-            case PeerMessage.Revalidated(SessionId session, boolean valid) -> observers.onRevalidated(session, valid);
+            case PeerMessage.Revalidated(SessionId session, boolean valid) -> onRevalidated(session, valid);
+            case PeerMessage.HandOver(ServerId next) -> onHandOver(next);
+            case PeerMessage.HandOverRefused(String reason) -> outbox.emit(new Effect.HandOverRefused(reason));
+            case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;
             case PeerMessage.Synced ignored -> forwarding.onSyncReply(proposals.committed());
             case PeerMessage.Inform(LoggedTxn txn) -> onInform(txn);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId designated) -> {
@@ -284,6 +368,22 @@ public final class Following implements Role {
     private void onPing(Zxid ping) {
         if (phase == Phase.BROADCAST) {
             send(new PeerMessage.LearnerPing(ping, forwarding.drainTouched()));
+            pipeline.onSessionsRenewed(clock.nowNanos());
+        }
+    }
+
+    /// The txn that logs this move must be applied before the connection opens, or it would look like a later move.
+    private void onRevalidated(SessionId session, boolean valid) {
+        if (forwarding.logsSessionMoves()) {
+            revalidations.add(proposals.committed(), () -> observers.onRevalidated(session, valid));
+        } else {
+            observers.onRevalidated(session, valid);
+        }
+    }
+
+    private void onHandOver(ServerId next) {
+        if (expect(Phase.BROADCAST, "HANDOVER") && context.membership().config().mayLead(next)) {
+            handedOverTo = next;
         }
     }
 
@@ -298,6 +398,12 @@ public final class Following implements Role {
         }
         epoch = info.newEpoch();
         forwarding.setSupportsExtensions(info.extensions());
+        contactByNanos = Long.MAX_VALUE;
+        if (info.failover() != null) {
+            leaderSupportsFailover = true;
+            forwarding.setLogsSessionMoves(info.failover().logsSessionMoves());
+            suspicion.setLeaderTimeout(info.failover().timeoutMillis());
+        }
         if (epoch < history.acceptedEpoch()) {
             fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
@@ -440,6 +546,7 @@ public final class Following implements Role {
         }
         phase = Phase.BROADCAST;
         resetTimeout(settings.syncLimitTicks());
+        suspicion.onUpToDate();
         context.membership().writeConfigNode();
         context.election().adoptEpoch(epoch);
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
@@ -482,6 +589,7 @@ public final class Following implements Role {
         }
         if (phase == Phase.BROADCAST) {
             proposals.acknowledgeFlushed(this::acknowledge);
+            revalidations.runUpTo(history.tree().zxid());
             observers.completeSyncs(forwarding.completeSyncs(history.tree().zxid()));
             observers.startPendingSyncs();
         }
@@ -507,6 +615,7 @@ public final class Following implements Role {
 
     /// Earlier syncs complete before a later write becomes visible.
     private void beforeApplying(Zxid next) {
+        revalidations.runBefore(next);
         observers.completeSyncs(forwarding.completeSyncsBefore(next));
     }
 
@@ -560,14 +669,16 @@ public final class Following implements Role {
     public void leave() {
         // If this server withheld its history and no epoch was established, the quorum needs it next time.
         context.setNeededForQuorum(deferredSnapshot.hasWithheldHistory() && phase == Phase.EPOCH_ACCEPTED);
-        pipeline.close();
+        pipeline.hold();
         observers.close();
         outbox.emit(new Effect.CloseLink(link));
     }
 
     @Override
     public long wakeAtNanos() {
-        return Math.min(Math.min(deadlineNanos, deferredSnapshot.requestAtNanos()), observers.wakeAtNanos());
+        long leaderNanos = Math.min(
+                Math.min(deadlineNanos, contactByNanos), Math.min(redials.dueAtNanos(), suspicion.wakeAtNanos()));
+        return Math.min(Math.min(leaderNanos, deferredSnapshot.requestAtNanos()), observers.wakeAtNanos());
     }
 
     @Override

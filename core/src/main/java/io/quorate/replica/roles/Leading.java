@@ -13,6 +13,8 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.leader.Broadcast;
+import io.quorate.replica.leader.HandOver;
+import io.quorate.replica.leader.Heartbeats;
 import io.quorate.replica.leader.Learner;
 import io.quorate.replica.leader.LearnerSynchronizer;
 import io.quorate.replica.leader.OutstandingProposals;
@@ -27,6 +29,7 @@ import io.quorate.zab.discovery.Discovery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,6 +69,14 @@ public final class Leading implements Role {
     private final LearnerSynchronizer synchronizer;
     private final OutstandingProposals proposals;
     private final Broadcast broadcast;
+    private final Heartbeats heartbeats;
+    private final HandOver handOver;
+
+    /// The voters that elected this server and have started another election since.
+    private final Set<ServerId> lookingAgain = new TreeSet<>();
+
+    /// After a handover, a quorum must have connected by this time.
+    private final long contactByNanos;
 
     private Phase phase = Phase.DISCOVERY;
     private long phaseEndsAtNanos;
@@ -75,13 +86,14 @@ public final class Leading implements Role {
 
     /// After a reconfiguration has designated another leader, this one steps down when all learners have
     /// disconnected, or at this time.
-    private long handOverAtNanos = Long.MAX_VALUE;
+    private long leaveAtNanos = Long.MAX_VALUE;
 
     /// Set while a restored snapshot is being written. No client is served and nothing is proposed.
     private boolean isRestoring;
 
-    Leading(ServerContext context, RequestPipeline pipeline) {
+    Leading(ServerContext context, RequestPipeline pipeline, long contactByNanos) {
         this.context = context;
+        this.contactByNanos = contactByNanos;
         settings = context.settings();
         history = context.history();
         membership = context.membership();
@@ -100,6 +112,8 @@ public final class Leading implements Role {
         synchronizer =
                 new LearnerSynchronizer(context, learners.values(), this::finishSync, this::synchronize, this::drop);
         broadcast = new Broadcast(context, pipeline, proposals, this::drop);
+        heartbeats = new Heartbeats(context, pipeline, proposals);
+        handOver = new HandOver(context, proposals, heartbeats);
         newLeaderAcks.add(settings.self());
     }
 
@@ -108,6 +122,9 @@ public final class Leading implements Role {
         outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         if (!settings.standalone()) {
             outbox.emit(new Effect.AcceptLearners(true));
+        }
+        if (!settings.service().leaderServes()) {
+            pipeline.close();
         }
         enterPhase(Phase.DISCOVERY);
         return advance();
@@ -129,10 +146,13 @@ public final class Leading implements Role {
             case Event.LogReadEvent read -> synchronizer.onLogRead(learners.get(read.link()), read);
             case Event.Tick ignored -> onTick();
             case Event.EpochsSaved ignored -> onEpochsSaved();
-            case Event.LogFlushed ignored -> proposals.onLogFlushed();
+            case Event.LogFlushed ignored -> {
+                proposals.onLogFlushed();
+                handOver.onLogFlushed();
+            }
             case Event.NotificationReceived(ServerId from, var notification) -> {
                 if (notification.state() == ServerState.LOOKING) {
-                    onVoterLooking(from);
+                    onVoterLooking(from, notification.vote().round());
                 }
             }
             case Event.ClientRequest ignored -> {
@@ -157,12 +177,13 @@ public final class Leading implements Role {
     }
 
     private Role advance() {
-        if (awaitsQuorumContact && hasRecentQuorumContact()) {
+        if (awaitsQuorumContact && !isRestoring && hasRecentQuorumContact()) {
             awaitsQuorumContact = false;
             pipeline.open(broadcast);
         }
         if (failure == null && phase == Phase.BROADCAST) {
             broadcast.commit();
+            handOver.onCommitted();
             // Send UPTODATE first, so that these learners can confirm the leadership for syncs.
             sendUpToDate();
             failure = broadcast.confirmSyncs();
@@ -175,23 +196,32 @@ public final class Leading implements Role {
             outbox.explain(Sentence.of("no longer leads: %s", failure));
             return new Looking(context, pipeline);
         }
+        ServerId handedOverTo = handOver.completedTo();
+        if (handedOverTo != null) {
+            return Looking.afterHandOver(context, pipeline, handedOverTo);
+        }
         ServerId successor = proposals.successor();
-        return successor != null && isReadyToLeave() ? handOver(successor) : this;
+        return successor != null && isReadyToLeave() ? leaveAfterReconfiguration(successor) : this;
     }
 
     /// Followers disconnect when they learn of the new leader, so a connected follower may not have received the
     /// commit yet. The leader waits up to one tick for them.
     private boolean isReadyToLeave() {
-        if (handOverAtNanos == Long.MAX_VALUE) {
-            handOverAtNanos = clock.nowNanos() + clock.ticksNanos(1);
+        if (leaveAtNanos == Long.MAX_VALUE) {
+            leaveAtNanos = clock.nowNanos() + clock.ticksNanos(1);
         }
         boolean alone = learners.values().stream().noneMatch(learner -> learner.isAtLeast(Learner.Stage.SYNCHRONIZING));
-        return alone || clock.nowNanos() >= handOverAtNanos;
+        return alone || clock.nowNanos() >= leaveAtNanos;
     }
 
-    private Role handOver(ServerId successor) {
+    private Role leaveAfterReconfiguration(ServerId successor) {
         outbox.explain(Sentence.of("hands over the leadership to %s after a reconfiguration", successor));
         return Looking.after(context, pipeline, successor);
+    }
+
+    @Override
+    public @Nullable String requestHandOver(@Nullable ServerId wanted) {
+        return isBroadcasting() ? handOver.request(wanted) : "the leader is not serving yet";
     }
 
     // ---- discovery
@@ -208,6 +238,12 @@ public final class Leading implements Role {
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.onPingReply(learner, touched);
             case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
             case PeerMessage.Forward forward -> broadcast.onForwardedRequest(learner, forward);
+            case PeerMessage.HandOverRequest(ServerId wanted) -> {
+                String refusal = requestHandOver(wanted);
+                if (refusal != null) {
+                    send(learner, new PeerMessage.HandOverRefused(refusal));
+                }
+            }
             case PeerMessage.Unrecognized(int type) ->
                 outbox.warn("Learner %s sent a packet of unknown type %d; the packet is ignored"
                         .formatted(learner.server(), type));
@@ -266,7 +302,9 @@ public final class Leading implements Role {
 
     private void sendLeaderInfo(Learner learner) {
         learner.setStage(Learner.Stage.EPOCH_PROPOSED);
-        send(learner, learner.leaderInfo(discovery.epoch(), settings.writes().extensions()));
+        var failover =
+                new PeerMessage.Failover(settings.failover().leaderTimeoutMillis(), broadcast.logsSessionMoves());
+        send(learner, learner.leaderInfo(discovery.epoch(), settings.writes().extensions(), failover));
     }
 
     private void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {
@@ -380,10 +418,8 @@ public final class Leading implements Role {
         // Both quorums have the history, so a configuration that the previous leader proposed is committed.
         membership.activate(membership.configurations().newest());
         broadcast.start(discovery.epoch());
-        if (settings.service().leaderServes() && !hasRecentQuorumContact()) {
-            awaitsQuorumContact = true;
-            pipeline.close();
-        }
+        heartbeats.start();
+        awaitsQuorumContact = settings.service().leaderServes();
         outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
     }
 
@@ -392,16 +428,7 @@ public final class Leading implements Role {
     /// passed once; from then on, `syncLimit` applies.
     private boolean hasRecentQuorumContact() {
         long recently = clock.nowNanos() - clock.ticksNanos(1);
-        Set<ServerId> servers = new TreeSet<>();
-        servers.add(settings.self());
-        for (Learner learner : learners.values()) {
-            if (learner.server() != null
-                    && learner.isAtLeast(Learner.Stage.SYNCHRONIZED)
-                    && learner.hasSentPacketSince(recently)) {
-                servers.add(learner.server());
-            }
-        }
-        return proposals.quorumConfigs().isQuorum(servers);
+        return heartbeats.isQuorumWith(learner -> learner.hasSentPacketSince(recently));
     }
 
     private void sendUpToDate() {
@@ -411,6 +438,7 @@ public final class Leading implements Role {
                 // Proposals were queued behind the synchronization, so their timeout starts now.
                 learner.onTransferProgress(clock.nowNanos());
                 send(learner, new PeerMessage.UpToDate());
+                heartbeats.onUpToDate(learner);
             }
         }
     }
@@ -437,7 +465,7 @@ public final class Leading implements Role {
 
     private void enterPhase(Phase next) {
         phase = next;
-        phaseEndsAtNanos = initLimitFromNow();
+        phaseEndsAtNanos = next == Phase.DISCOVERY ? Math.min(contactByNanos, initLimitFromNow()) : initLimitFromNow();
         if (next == Phase.DISCOVERY && discovery.isEpochChosen()) {
             saveAcceptedEpoch();
         }
@@ -449,17 +477,31 @@ public final class Leading implements Role {
 
     private void onTick() {
         synchronizer.onTick();
-        if (proposals.successor() != null) {
+        if (proposals.successor() != null || handOver.hasStarted()) {
             return;
         }
         if (clock.nowNanos() >= phaseEndsAtNanos) {
-            failure = Sentence.of("no quorum of followers synchronized within initLimit");
+            failure = phaseEndsAtNanos == contactByNanos
+                    ? Sentence.of("no quorum of followers connected after the handover")
+                    : Sentence.of("no quorum of followers synchronized within initLimit");
         } else if (phase == Phase.BROADCAST && context.disk().isStalled()) {
             failure = Sentence.of("its disk does not complete writes");
         } else if (phase == Phase.BROADCAST) {
-            failure = broadcast.onTick();
+            onBroadcastTick();
         } else if (clock.nowNanos() >= pingAtNanos) {
             pingSynchronizingLearners();
+        }
+    }
+
+    private void onBroadcastTick() {
+        if (clock.nowNanos() >= heartbeats.dueAtNanos()) {
+            failure = heartbeats.beat();
+            if (failure == null) {
+                handOver.check(broadcast.isEpochEnding());
+            }
+        }
+        if (failure == null && !handOver.hasStarted()) {
+            failure = broadcast.onTick();
         }
     }
 
@@ -470,15 +512,31 @@ public final class Leading implements Role {
 
     /// A voter that elected this leader and is looking again will not connect. The leader steps down early,
     /// because the other servers may need it for a quorum.
-    private void onVoterLooking(ServerId voter) {
+    private void onVoterLooking(ServerId voter, long round) {
+        if (phase == Phase.BROADCAST || !context.election().isElectedBy(voter)) {
+            return;
+        }
+        if (round > context.election().vote().round()) {
+            lookingAgain.add(voter);
+        }
         int waitMillis = settings.peers().epochWaitMillis();
         long startedAtNanos = phaseEndsAtNanos - clock.ticksNanos(settings.initLimitTicks());
-        if (phase == Phase.DISCOVERY
+        boolean hasWaited = phase == Phase.DISCOVERY
                 && waitMillis >= 0
-                && clock.nowNanos() - startedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis)
-                && context.election().isElectedBy(voter)) {
+                && clock.nowNanos() - startedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        if (hasWaited || (lookingAgain.contains(voter) && !canStillGetQuorum())) {
             failure = Sentence.of("server %s voted for it, but is looking for a leader again", voter);
         }
+    }
+
+    /// A looking server follows only a leader that already has a quorum, so it cannot complete one.
+    private boolean canStillGetQuorum() {
+        Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
+        membership.configurations().voterIds().stream()
+                .filter(voter -> context.election().isElectedBy(voter) && !lookingAgain.contains(voter))
+                .forEach(servers::add);
+        learners.values().stream().map(Learner::server).filter(Objects::nonNull).forEach(servers::add);
+        return membership.config().isQuorum(servers) || context.oracle().applies();
     }
 
     private void drop(Learner learner) {
@@ -490,7 +548,9 @@ public final class Leading implements Role {
         Learner learner = learners.remove(link);
         if (learner != null && learner.server() != null) {
             proposals.removeAcksOf(learner.server());
-            if (phase != Phase.BROADCAST) {
+            if (phase == Phase.BROADCAST) {
+                heartbeats.updateInSync();
+            } else {
                 newLeaderAcks.remove(learner.server());
             }
         }
@@ -502,7 +562,7 @@ public final class Leading implements Role {
 
     @Override
     public void leave() {
-        pipeline.close();
+        pipeline.hold();
         learners.keySet().forEach(link -> outbox.emit(new Effect.CloseLink(link)));
         learners.clear();
         if (!settings.standalone()) {
@@ -512,8 +572,14 @@ public final class Leading implements Role {
 
     @Override
     public long wakeAtNanos() {
+        if (handOver.hasStarted()) {
+            return handOver.leaveAtNanos();
+        }
+        if (proposals.successor() != null) {
+            return leaveAtNanos;
+        }
         return phase == Phase.BROADCAST
-                ? Math.min(handOverAtNanos, broadcast.wakeAtNanos())
+                ? Math.min(heartbeats.dueAtNanos(), broadcast.wakeAtNanos())
                 : Math.min(phaseEndsAtNanos, pingAtNanos);
     }
 
@@ -554,6 +620,11 @@ public final class Leading implements Role {
             }
         }
         return new Status.Learners(learners.size(), followers, nonVoting, observing);
+    }
+
+    @Override
+    public List<ServerId> inSync() {
+        return heartbeats.inSync();
     }
 
     public int outstandingProposals() {

@@ -30,10 +30,11 @@ public final class Looking implements Role {
     private final ReplicaClock clock;
     private final RequestPipeline pipeline;
 
-    /// The leader that a committed reconfiguration has designated; null if an election is needed.
+    /// The leader that a reconfiguration or the former leader has designated; null if an election is needed.
     private final @Nullable ServerId designated;
 
     private long readOnlyAtNanos = Long.MAX_VALUE;
+    private boolean isHandOver;
     private boolean electionStarted;
     private boolean hasStalled;
     private boolean enteredReadOnly;
@@ -57,6 +58,13 @@ public final class Looking implements Role {
     /// Skips the election: `leader` has all committed txns and was designated by a reconfiguration.
     static Looking after(ServerContext context, RequestPipeline pipeline, ServerId leader) {
         return new Looking(context, pipeline, leader);
+    }
+
+    /// Skips the election: the former leader has handed over to `successor`.
+    static Looking afterHandOver(ServerContext context, RequestPipeline pipeline, ServerId successor) {
+        Looking looking = new Looking(context, pipeline, successor);
+        looking.isHandOver = true;
+        return looking;
     }
 
     /// Delays the election, for a server that would probably find the same leader again.
@@ -111,7 +119,11 @@ public final class Looking implements Role {
     }
 
     private Role advance() {
-        hasStalled |= context.disk().isStalled();
+        hasStalled |= context.disk().isTooSlowToLead();
+        if (pipeline.isHolding() && (context.disk().isStalled() || context.needsSnapshot())) {
+            // This server will not be back soon, or its clients have seen a wrong state.
+            pipeline.close();
+        }
         if (!electionStarted && !tryStartElection()) {
             return this;
         }
@@ -127,10 +139,13 @@ public final class Looking implements Role {
                     ? new ReadOnly(settings, context.localSessions(), context.outbox(), pipeline, this)
                     : this;
         }
+        // The successor may have failed, or the others may have missed the handover.
+        long contactByNanos =
+                isHandOver ? clock.nowNanos() + settings.failover().handOverNanos() : Long.MAX_VALUE;
         return switch (election.state()) {
-            case LEADING -> new Leading(context, pipeline);
+            case LEADING -> new Leading(context, pipeline, contactByNanos);
             case FOLLOWING, OBSERVING ->
-                new Following(context, pipeline, election.vote().leader());
+                new Following(context, pipeline, election.vote().leader(), contactByNanos);
             case LOOKING -> this;
         };
     }
@@ -156,7 +171,7 @@ public final class Looking implements Role {
         if (!history.isIdle() || clock.nowNanos() < notBeforeNanos) {
             return false;
         }
-        history.applyWholeLog();
+        history.applyWholeLog(pipeline::onCommit);
         Zxid last = history.lastLogged();
         if (last.epoch() > history.currentEpoch()) {
             history.saveEpochs(Math.max(last.epoch(), history.acceptedEpoch()), last.epoch());
@@ -168,7 +183,10 @@ public final class Looking implements Role {
         }
         electionStarted = true;
         if (designated != null) {
-            election.acceptDesignatedLeader(designated, last, Sentence.of("the new configuration"));
+            election.acceptDesignatedLeader(
+                    designated,
+                    last,
+                    isHandOver ? Sentence.of("the former leader") : Sentence.of("the new configuration"));
         } else {
             lookForLeader();
         }

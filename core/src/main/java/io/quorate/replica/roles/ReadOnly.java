@@ -37,6 +37,8 @@ public final class ReadOnly implements Role, Upstream {
     @Override
     public Role enter() {
         outbox.emit(new Effect.StateChanged(ServerState.LOOKING, "looking - read-only"));
+        // Held clients must reconnect to learn that the server is read-only.
+        pipeline.close();
         pipeline.open(this);
         return this;
     }
@@ -103,6 +105,11 @@ public final class ReadOnly implements Role, Upstream {
     @Override
     public boolean supportsExtensions() {
         return true;
+    }
+
+    @Override
+    public boolean logsSessionMoves() {
+        return false;
     }
 
     @Override

@@ -129,6 +129,7 @@ public final class Replica {
         switch (event) {
             case Event.Tick(long nowNanos, long wallMillis) -> {
                 clock.set(nowNanos, wallMillis);
+                context.listening().advance();
                 pipeline.onTick();
             }
             case Event.ClientHandshake handshake -> pipeline.onHandshake(handshake);
@@ -151,11 +152,15 @@ public final class Replica {
                 context.oracle().onRead(mayLeadAlone, readAtNanos);
             case Event.LogFlushed(var zxid) -> history.onFlushed(zxid);
             case Event.EpochsSaved(long accepted, long current) -> history.onEpochsSaved(accepted, current);
-            case Event.LogTruncated(var tree, var recent) -> history.onTruncated(tree, recent);
+            case Event.LogTruncated(var tree, var recent) -> {
+                history.onTruncated(tree, recent);
+                pipeline.onTruncated(tree.zxid());
+            }
             case Event.TruncationRefused ignored -> history.onTruncationRefused();
             case Event.SnapshotInstalled(var zxid) -> history.onSnapshotInstalled(zxid);
             case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
+            case Event.HandOverRequested(var successor) -> requestHandOver(successor);
             case Event.RestoreRequested(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) ->
                 recordTxnLimit(info.server(), info.maxTxnBytes());
@@ -170,6 +175,14 @@ public final class Replica {
         PeerTxnLimits limits = context.peerTxnLimits();
         if (limits.recordLimit(server, maxTxnBytes, membership.configurations())) {
             outbox.emit(new Effect.SavePeerTxnLimits(limits.reported()));
+        }
+    }
+
+    private void requestHandOver(@Nullable ServerId successor) {
+        String refusal =
+                context.settings().standalone() ? "this server is standalone" : role.requestHandOver(successor);
+        if (refusal != null) {
+            outbox.emit(new Effect.HandOverRefused(refusal));
         }
     }
 
@@ -268,7 +281,9 @@ public final class Replica {
                 role.learners(),
                 leading == null ? 0 : leading.outstandingProposals(),
                 membership.config(),
-                tree.pastDigests());
+                tree.pastDigests(),
+                pipeline.isHolding(),
+                role.inSync());
     }
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.

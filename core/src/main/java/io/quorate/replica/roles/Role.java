@@ -1,8 +1,11 @@
 package io.quorate.replica.roles;
 
+import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
 import io.quorate.replica.Status;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The current role of a server. State that belongs to a role is kept in it and discarded with it.
 public sealed interface Role permits Looking, ReadOnly, Leading, Following {
@@ -12,7 +15,7 @@ public sealed interface Role permits Looking, ReadOnly, Leading, Following {
     /// Handles an event. Returns the next role, or this one to stay in it.
     Role step(Event event);
 
-    /// Ends the role and closes its links and connections.
+    /// Ends the role, closes its links, and holds or closes the client connections.
     void leave();
 
     /// When the role needs the next {@link Event.Tick}.
@@ -24,6 +27,19 @@ public sealed interface Role permits Looking, ReadOnly, Leading, Following {
     /// The learners that are connected to this server.
     default Status.Learners learners() {
         return Status.Learners.NONE;
+    }
+
+    /// The voters that keep up with the leader; empty if this server cannot know.
+    default List<ServerId> inSync() {
+        return List.of();
+    }
+
+    /// Asks for another leader.
+    ///
+    /// @param successor null for the most up-to-date follower, if this server is the leader
+    /// @return why the request is refused, or null
+    default @Nullable String requestHandOver(@Nullable ServerId successor) {
+        return "this server has no leader";
     }
 
     /// `election`, `discovery`, `synchronization` or `broadcast`.

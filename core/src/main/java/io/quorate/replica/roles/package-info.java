@@ -3,7 +3,8 @@
 /// | from | to | when |
 /// | --- | --- | --- |
 /// | - | `Looking` | the server starts |
-/// | `Looking` | `Leading` | it is elected, designated by a reconfiguration, or permitted by the oracle to lead alone |
+/// | `Looking` | `Leading` | it is elected, designated by a reconfiguration or a handover, or permitted by the oracle
+/// to lead alone |
 /// | `Looking` | `Following` | another server leads; observers use this role too |
 /// | `Looking` | `ReadOnly` | no leader is elected within the grace period, and read-only mode is enabled |
 /// | `ReadOnly` | `Leading`, `Following` | as from `Looking`, whose election continues |

@@ -51,6 +51,18 @@ public final class DiskWatchdog {
         return waitedNanos > 0 && waitedNanos >= limitNanos();
     }
 
+    /// For how long a write has been pending without any completion.
+    public long waitedNanos() {
+        return waitedNanos;
+    }
+
+    /// Whether the disk has completed nothing for the leader's timeout, so that this server should not lead.
+    public boolean isTooSlowToLead() {
+        return isStalled()
+                || (settings.failover().detectsSilence()
+                        && waitedNanos >= settings.failover().leaderTimeoutNanos());
+    }
+
     /// When {@link #check} is due; `Long.MAX_VALUE` if no write is pending.
     public long wakeAtNanos() {
         return completions == IDLE || isStalled()

@@ -259,9 +259,9 @@ public final class History {
 
     /// Applies the uncommitted txns at the end of the log, as a restart would. The next leader commits or
     /// truncates them.
-    public void applyWholeLog() {
+    public void applyWholeLog(BiConsumer<LoggedTxn, Applied> onApplied) {
         Invariant.check(isIdle(), "the log must be flushed before it is adopted");
-        apply(lastLogged, zxid -> {}, (txn, applied) -> {});
+        apply(lastLogged, zxid -> {}, onApplied);
     }
 
     /// Discards the past digests, which after a fuzzy snapshot differ from those of other servers.

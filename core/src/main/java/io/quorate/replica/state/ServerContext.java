@@ -33,6 +33,7 @@ public final class ServerContext {
     private final PeerTxnLimits peerTxnLimits;
     private final Oracle oracle;
     private final DiskWatchdog disk;
+    private final ListeningTime listening;
     private final SessionIdGenerator sessionIds;
     private final LocalSessions localSessions;
     private final SplittableRandom random;
@@ -59,6 +60,7 @@ public final class ServerContext {
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
+        listening = new ListeningTime(settings.failover(), clock, disk);
         localSessions = new LocalSessions(settings.tickMillis());
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
@@ -104,6 +106,10 @@ public final class ServerContext {
 
     public DiskWatchdog disk() {
         return disk;
+    }
+
+    public ListeningTime listening() {
+        return listening;
     }
 
     public SessionIdGenerator sessionIds() {

@@ -145,11 +145,12 @@ public final class Election {
         return configurations.current().isObserver(self);
     }
 
-    /// Accepts a leader without an election, such as one that a committed reconfiguration has designated.
+    /// Accepts a leader without an election, such as one that the former leader has designated.
     ///
     /// @param zxid the leader's last zxid, as far as it is known
     /// @param source completes the log line "... according to"
     public void acceptDesignatedLeader(ServerId leader, Zxid zxid, Sentence source) {
+        thisRound.clear();
         settle(new Vote(leader, zxid, currentVote.round(), currentVote.peerEpoch()));
         output.explain(Sentence.of("%s is the leader, according to %s", leader, source));
     }
@@ -196,6 +197,16 @@ public final class Election {
     /// a majority of equal votes.
     public void adoptEpoch(long epoch) {
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
+    }
+
+    /// Asks the other voters whether they have lost the leader too. A voter that has sends the same notification, or
+    /// its vote if it is already looking. ZooKeeper's followers ignore the question.
+    public void suspectLeader() {
+        ElectionNotification notification = new ElectionNotification(
+                state, currentVote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes, true);
+        configurations.voterIds().stream()
+                .filter(voter -> !voter.equals(self) && !voter.equals(currentVote.leader()))
+                .forEach(voter -> output.send(voter, notification));
     }
 
     /// When {@link #onTick} is due.
@@ -277,6 +288,10 @@ public final class Election {
             }
             return;
         }
+        if (notification.suspectsLeader()) {
+            output.send(from, notification(ServerState.LOOKING, proposal));
+            return;
+        }
         if (!configurations.isVoter(notification.vote().leader())) {
             if (notification.vote().leader().equals(NO_CANDIDATE)
                     && proposal.leader().equals(from)) {
@@ -336,6 +351,7 @@ public final class Election {
         if (joins) {
             enterRound(vote.round());
         }
+        ReceivedVote earlier = thisRound.of(received.from());
         thisRound.add(received);
         if (joins || (eligibility.isIneligible(proposal) && !proposal.equals(initial))) {
             finalizeAtNanos = Long.MAX_VALUE;
@@ -343,6 +359,9 @@ public final class Election {
         } else if (isBetter(vote, proposal)) {
             finalizeAtNanos = Long.MAX_VALUE;
             propose(switchTo(received, proposal));
+        } else if ((earlier == null || earlier.state() != ServerState.LOOKING) && isBetter(proposal, vote)) {
+            // The sender may have missed this server's vote while it still had a leader.
+            output.send(received.from(), notification(ServerState.LOOKING, proposal));
         }
         countVotes(nowNanos);
     }

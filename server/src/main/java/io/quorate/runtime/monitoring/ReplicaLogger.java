@@ -114,6 +114,14 @@ public final class ReplicaLogger {
                 }
                 onRestored.accept(restored);
             }
+            case Effect.HandOverRefused(String reason) -> LOG.info("The leader stays: {}", reason);
+            case Effect.HoldEnded(long millis, int kept, int closed, int resentWrites) ->
+                LOG.info(
+                        "Held the clients for {} ms: {} connections continue, {} were closed, {} writes were sent again",
+                        millis,
+                        kept,
+                        closed,
+                        resentWrites);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);
             case Effect.Warning(String message) -> {

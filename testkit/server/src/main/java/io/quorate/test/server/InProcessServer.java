@@ -7,6 +7,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.ReplicaSettings;
@@ -136,7 +137,11 @@ final class InProcessServer {
             throw new IllegalStateException("server " + id + " cannot start: " + e.getMessage(), e);
         }
         startMillis = Math.max(timeline.wallMillis(), startMillis + 1);
-        Replica started = new Replica(ReplicaSettings.of(config(), seed), configurations(), recovered, startMillis);
+        Replica started = new Replica(
+                ReplicaSettings.of(config(), seed).with(FailoverSettings.OFF),
+                configurations(),
+                recovered,
+                startMillis);
         replica = started;
         started.start(now(), effects);
         execute(effects.drain());

@@ -1,0 +1,40 @@
+package io.quorate.replica;
+
+import java.util.concurrent.TimeUnit;
+
+/// How a server gets its clients through a change of leader.
+///
+/// @param maxHoldMillis the longest time for which a server without a leader keeps its client connections; 0 closes
+/// them immediately, as ZooKeeper does
+/// @param leaderTimeoutMillis the shortest silence after which a leader is replaced, and the shortest stall of its
+/// disk after which it hands over; with 0, only `syncLimit` applies
+public record FailoverSettings(int maxHoldMillis, int leaderTimeoutMillis) {
+    public static final FailoverSettings DEFAULT = new FailoverSettings(5000, 800);
+
+    /// ZooKeeper's behavior.
+    public static final FailoverSettings OFF = new FailoverSettings(0, 0);
+
+    private static final int HEARTBEATS_PER_TIMEOUT = 4;
+
+    public boolean holdsClients() {
+        return maxHoldMillis > 0;
+    }
+
+    public boolean detectsSilence() {
+        return leaderTimeoutMillis > 0;
+    }
+
+    public long leaderTimeoutNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(leaderTimeoutMillis);
+    }
+
+    /// The interval of the leader's pings, and of the checks for silence; 0 unless silence is detected.
+    public long heartbeatNanos() {
+        return leaderTimeoutNanos() / HEARTBEATS_PER_TIMEOUT;
+    }
+
+    /// How long the successor of a leader and its followers wait for each other before they start an election.
+    public long handOverNanos() {
+        return 2 * Math.max(leaderTimeoutNanos(), DEFAULT.leaderTimeoutNanos());
+    }
+}

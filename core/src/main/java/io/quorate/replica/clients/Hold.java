@@ -1,0 +1,314 @@
+package io.quorate.replica.clients;
+
+import io.quorate.model.Invariant;
+import io.quorate.model.OpCode;
+import io.quorate.operation.Extensions;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.ConnectionId;
+import io.quorate.replica.DisconnectReason;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.session.LocalSessions;
+import io.quorate.tree.Applied;
+import io.quorate.tree.Tree;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a server's clients while it has no leader. Nothing is answered, not even a ping, until the server is
+/// synchronized again. `docs/decisions/held-connections.md` explains why this is safe.
+///
+/// The transport limits the number and the size of the held requests, as they count as requests in flight.
+final class Hold {
+    /// A client is held for this part of its session timeout. An idle client may have used another third before, so
+    /// one third is left to reach another server.
+    private static final int SESSION_TIMEOUT_DIVISOR = 3;
+
+    /// Connect requests wait only for a quick election, because their clients could try another server.
+    private static final long HANDSHAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// Processes a request that is no longer held.
+    interface RequestHandler {
+        void onRequest(ConnectionId connection, int xid, Request request);
+    }
+
+    private record Deadline(long nanos, ConnectionId connection) {}
+
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final LocalSessions localSessions;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
+    private final ConnectedClients clients;
+    private final Replies replies;
+
+    /// The epoch in which the requests in flight were sent.
+    private final long epoch;
+
+    private final boolean hadExtensions;
+    private final long startedAtNanos;
+    private final long handshakesUntilNanos;
+    private final MissedTxns missed;
+    private final ArrayDeque<Deadline> deadlines = new ArrayDeque<>();
+    private final Map<ConnectionId, List<Event.ClientRequest>> requests = new LinkedHashMap<>();
+    private final Map<ConnectionId, Event.ClientHandshake> handshakes = new LinkedHashMap<>();
+
+    /// The leader of `epoch`, if this server follows it again and waits for its reply to a sync.
+    private @Nullable Upstream rejoined;
+
+    private int closed;
+
+    /// @param sessionsRenewedNanos when the leader last learned of the activity of this server's sessions
+    Hold(ServerContext context, ConnectedClients clients, Replies replies, Upstream lost, long sessionsRenewedNanos) {
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        localSessions = context.localSessions();
+        clock = context.clock();
+        outbox = context.outbox();
+        this.clients = clients;
+        this.replies = replies;
+        epoch = history.currentEpoch();
+        hadExtensions = lost.supportsExtensions();
+        startedAtNanos = clock.nowNanos();
+        long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
+        handshakesUntilNanos = startedAtNanos + Math.min(HANDSHAKE_NANOS, maxNanos);
+        missed = new MissedTxns(history.tree(), 2 * settings.txnCacheBytes());
+        restartHandshakes();
+        // A setWatches request replays the changes up to the newest state, so it cannot run at an earlier one.
+        closeIf(
+                client -> client.queue().stream().anyMatch(pending -> pending.request() instanceof Request.SetWatches),
+                "the leader was lost while the client restored its watches");
+        clients.all().stream()
+                .map(client -> new Deadline(
+                        Math.min(
+                                startedAtNanos + maxNanos,
+                                Math.max(sessionsRenewedNanos, client.openedAtNanos())
+                                        + timeoutNanos(client) / SESSION_TIMEOUT_DIVISOR),
+                        client.connection()))
+                .sorted(Comparator.comparingLong(Deadline::nanos))
+                .forEach(deadlines::add);
+    }
+
+    /// A connect request in flight starts again. If its session was created, the session expires unused.
+    private void restartHandshakes() {
+        for (Client client : clients.all()) {
+            Event.ClientHandshake handshake = client.handshake();
+            if (handshake != null) {
+                clients.remove(client);
+                add(handshake);
+            }
+        }
+    }
+
+    private static long timeoutNanos(Client client) {
+        return TimeUnit.MILLISECONDS.toNanos(client.timeoutMillis());
+    }
+
+    // ---- holding
+
+    boolean takesHandshakes() {
+        return clock.nowNanos() < handshakesUntilNanos;
+    }
+
+    void add(Event.ClientHandshake handshake) {
+        handshakes.put(handshake.connection(), handshake);
+    }
+
+    void add(Event.ClientRequest request) {
+        requests.computeIfAbsent(request.connection(), ignored -> new ArrayList<>())
+                .add(request);
+    }
+
+    void onDisconnect(ConnectionId connection) {
+        requests.remove(connection);
+        handshakes.remove(connection);
+    }
+
+    MissedTxns missedTxns() {
+        return missed;
+    }
+
+    void onApplied(LoggedTxn txn, Applied applied) {
+        missed.add(txn);
+        if (rejoined != null) {
+            // This server is synchronized, so the txn is committed.
+            deliverMissedTxns(applied.tree());
+        }
+    }
+
+    /// The role has ended before the clients could be released.
+    void onLeaderLost() {
+        rejoined = null;
+    }
+
+    /// Closes the connections that cannot wait any longer.
+    void expire() {
+        while (!deadlines.isEmpty() && deadlines.getFirst().nanos() <= clock.nowNanos()) {
+            Client client = clients.byConnection(deadlines.removeFirst().connection());
+            if (client != null) {
+                close(client, "no leader was found in time");
+            }
+        }
+        if (!takesHandshakes()) {
+            rejectHandshakes();
+        }
+    }
+
+    private void rejectHandshakes() {
+        handshakes
+                .keySet()
+                .forEach(connection -> outbox.emit(new Effect.CloseConnection(
+                        connection, DisconnectReason.NOT_SERVING, "the server has no leader")));
+        handshakes.clear();
+    }
+
+    /// Whether nothing is held any more, and no reply of the leader is pending.
+    boolean isOver() {
+        return clients.count() == 0 && !takesHandshakes() && rejoined == null;
+    }
+
+    long wakeAtNanos() {
+        long clientNanos =
+                deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.getFirst().nanos();
+        return takesHandshakes() ? Math.min(handshakesUntilNanos, clientNanos) : clientNanos;
+    }
+
+    // ---- catching up
+
+    /// This server is synchronized with `leader`. Sends the replies and watch events for the missed txns.
+    ///
+    /// @return whether the requests may be released now; otherwise, when the next sync completes
+    boolean catchUp(Upstream leader) {
+        if (missed.seenZxid().isAfter(history.tree().zxid())) {
+            closeIf(client -> true, "the leader lacks txns that the client may have seen");
+        }
+        deliverMissedTxns(history.tree());
+        if (history.currentEpoch() != epoch) {
+            // The new history is final for the old epoch: a write that it lacks can never be committed.
+            return true;
+        }
+        closeIf(client -> !canRejoin(client, leader), "the leader may still receive the client's earlier writes");
+        closeClientsThatCannotContinue(leader);
+        if (clients.count() == 0) {
+            return true;
+        }
+        awaitEarlierWrites(leader);
+        return false;
+    }
+
+    private void deliverMissedTxns(Tree current) {
+        if (!missed.isComplete()) {
+            closeIf(this::dependsOnMissedTxns, "this server cannot tell which changes the client has missed");
+        }
+        missed.deliver(current, replies::onMissedCommit);
+    }
+
+    /// A held write depends on them too, because they might show that the session has moved.
+    private boolean dependsOnMissedTxns(Client client) {
+        return client.hasWritesInFlight()
+                || clients.watches().hasWatcher(client.connection().value())
+                || heldRequests(client).anyMatch(request -> request.op().kind() == OpCode.Kind.WRITE);
+    }
+
+    private Stream<Request> heldRequests(Client client) {
+        return requests.getOrDefault(client.connection(), List.of()).stream().map(Event.ClientRequest::request);
+    }
+
+    /// A write may still be on its way through an observer master. ZooKeeper's leader may still read the former link,
+    /// and does not check through which link a local session writes.
+    private boolean canRejoin(Client client, Upstream leader) {
+        boolean usesMasters =
+                membership.isObserver() && settings.membership().observers().masters();
+        boolean writesLocally = localSessions.contains(client.session()) && client.hasWritesInFlight();
+        return !usesMasters && (leader.logsSessionMoves() || !writesLocally);
+    }
+
+    /// The epoch continues, so writes from the former link may still be committed. All of them are applied here when
+    /// a sync completes. ZooKeeper's leader binds each session to a link: after a revalidation, it rejects what it
+    /// still reads from the former link.
+    private void awaitEarlierWrites(Upstream leader) {
+        rejoined = leader;
+        List<Client> held = clients.all();
+        for (Client client : held) {
+            if (!leader.logsSessionMoves() && !localSessions.contains(client.session())) {
+                leader.revalidate(client.session(), client.timeoutMillis());
+            }
+        }
+        leader.sync(held.getFirst().session(), 0, RequestPipeline.IMPLICIT_SYNC, List.of());
+    }
+
+    /// The leader that was sent the sync.
+    Upstream rejoinedLeader() {
+        return Invariant.requireNonNull(rejoined, "a sync has completed that the held clients do not wait for");
+    }
+
+    void closeClientsThatCannotContinue(Upstream leader) {
+        closeIf(
+                client -> !localSessions.contains(client.session())
+                        && !history.tree().sessions().containsKey(client.session()),
+                "the session does not exist under the new leader");
+        closeIf(client -> client.ownership() != Client.Ownership.OWNER, "the session may have moved to another server");
+        // Clients leave a silent server after two thirds of the timeout, and ping long before that.
+        closeIf(
+                client -> clock.nowNanos() - client.lastRequestNanos() > timeoutNanos(client) * 2 / 3,
+                "the client is silent and may have moved to another server");
+        if (hadExtensions && !leader.supportsExtensions()) {
+            closeIf(Hold::usesExtensions, "the new leader does not support the extension operations");
+        }
+    }
+
+    private static boolean usesExtensions(Client client) {
+        return client.knowsFeatures()
+                || client.queue().stream().anyMatch(pending -> Extensions.needsLeaderSupport(pending.request()));
+    }
+
+    // ---- ending
+
+    void release(RequestHandler requestHandler, Consumer<Event.ClientHandshake> handshakeHandler) {
+        for (List<Event.ClientRequest> held : requests.values()) {
+            held.forEach(next -> requestHandler.onRequest(next.connection(), next.xid(), next.request()));
+        }
+        handshakes.values().forEach(handshakeHandler);
+    }
+
+    /// Closes all held connections.
+    void abandon() {
+        closeIf(client -> true, "the server has stopped serving");
+        rejectHandshakes();
+        report(0);
+    }
+
+    void report(int resentWrites) {
+        if (clients.count() + closed > 0) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(clock.nowNanos() - startedAtNanos);
+            outbox.emit(new Effect.HoldEnded(millis, clients.count(), closed, resentWrites));
+        }
+    }
+
+    private void closeIf(Predicate<Client> condition, String reason) {
+        clients.all().stream().filter(condition).forEach(client -> close(client, reason));
+    }
+
+    private void close(Client client, String reason) {
+        closed++;
+        requests.remove(client.connection());
+        clients.closeConnection(client, DisconnectReason.NOT_SERVING, reason);
+    }
+}

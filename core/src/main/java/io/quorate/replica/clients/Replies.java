@@ -1,0 +1,258 @@
+package io.quorate.replica.clients;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.Invariant;
+import io.quorate.model.OpCode;
+import io.quorate.model.Zxid;
+import io.quorate.operation.FeatureNodes;
+import io.quorate.operation.OperationResult;
+import io.quorate.operation.Operations;
+import io.quorate.operation.ReadContext;
+import io.quorate.operation.ReadSettings;
+import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.DisconnectReason;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.session.LocalSessions;
+import io.quorate.tree.Applied;
+import io.quorate.tree.Change;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TxnResult;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/// Answers a client's requests in order: from the local state, or from the result of a txn.
+final class Replies {
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final LocalSessions localSessions;
+    private final ConnectedClients clients;
+    private final SessionHandshakes handshakes;
+    private final AuditReporter audit;
+    private final LargeReadThrottle throttle;
+    private final ReadSettings reads;
+    private final FeatureNodes allFeatures;
+    private final FeatureNodes localFeatures;
+    private FeatureNodes features = FeatureNodes.NONE;
+
+    /// The state that replies show while held clients catch up with the history; otherwise null.
+    private @Nullable Tree earlierTree;
+
+    Replies(
+            ServerContext context,
+            ConnectedClients clients,
+            SessionHandshakes handshakes,
+            AuditReporter audit,
+            LargeReadThrottle throttle) {
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        localSessions = context.localSessions();
+        this.clients = clients;
+        this.handshakes = handshakes;
+        this.audit = audit;
+        this.throttle = throttle;
+        reads = settings.service().reads();
+        boolean extendedTypes = settings.writes().extendedTypes();
+        allFeatures = FeatureNodes.of(true, extendedTypes, reads.requestBytes());
+        localFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
+    }
+
+    /// From now on, the feature flags show what `leader` supports.
+    void setLeader(Upstream leader) {
+        if (settings.writes().extensions()) {
+            features = leader.supportsExtensions() ? allFeatures : localFeatures;
+        }
+    }
+
+    /// Replies from local state. All earlier requests of the client have been answered.
+    void replyLocally(Client client, int xid, Request request) {
+        if (request instanceof Request.Unknown) {
+            send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
+            closeConnection(
+                    client,
+                    DisconnectReason.UNKNOWN_OPERATION,
+                    "xid %d of session %s".formatted(xid, client.session()));
+        } else if (request.op() == OpCode.PING) {
+            // The reply always has the ping xid, regardless of the request's xid.
+            send(client, new ServerMessage.Reply(ClientCodec.PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
+        } else if (client.isClosing() && request.op() == OpCode.CLOSE_SESSION) {
+            localSessions.remove(client.session());
+            send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));
+            closeConnection(client, DisconnectReason.CLOSED_BY_CLIENT, "session %s".formatted(client.session()));
+        } else if (client.isReadOnly() && needsLeader(request)) {
+            audit.onReply(client, request, ErrorCode.NOT_READ_ONLY, null);
+            send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
+        } else {
+            ReadContext readContext = new ReadContext(
+                    tree(),
+                    clients.watches(),
+                    history.recentChanges(),
+                    settings.auth(),
+                    features,
+                    settings.maxTxnBytes(),
+                    reads);
+            OperationResult outcome = Operations.read(request, client.caller(), readContext);
+            if (readContext.readsFeatureNode(request)) {
+                client.markFeaturesRead();
+            }
+            for (ServerMessage.Notification notification : outcome.missedEvents()) {
+                send(client, notification);
+            }
+            throttle.onResponse(outcome.response());
+            audit.onReply(client, request, outcome.error(), null);
+            send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
+        }
+    }
+
+    private static boolean needsLeader(Request request) {
+        return request.op().kind() == OpCode.Kind.WRITE || request.op().kind() == OpCode.Kind.BARRIER;
+    }
+
+    void replyToQueuedRequests(Client client) {
+        while (!client.queue().isEmpty() && !client.queue().element().awaitsLeader()) {
+            Client.PendingRequest next = client.queue().remove();
+            replyLocally(client, next.xid(), next.request());
+        }
+    }
+
+    /// Like {@link #onCommit}, for a txn that held clients have missed. The history may be ahead of it.
+    ///
+    /// @param before the state before the txn
+    void onMissedCommit(Tree before, LoggedTxn txn, Applied applied) {
+        Client client = clients.bySession(txn.header().session());
+        if (client != null) {
+            earlierTree = before;
+            completeSyncsBefore(client, txn.header().cxid());
+        }
+        earlierTree = applied.tree();
+        onCommit(txn, applied);
+        earlierTree = null;
+    }
+
+    /// The replies to these syncs were lost with the leader. The client sent the write `cxid` after them, so the
+    /// state before its txn has all writes that they must show.
+    private void completeSyncsBefore(Client client, int cxid) {
+        if (client.queue().isEmpty() || !client.queue().element().awaitsSync()) {
+            return;
+        }
+        boolean isNextWrite = client.queue().stream()
+                .filter(Client.PendingRequest::awaitsTxn)
+                .limit(1)
+                .anyMatch(write -> write.xid() == cxid);
+        while (isNextWrite
+                && clients.isConnected(client)
+                && client.queue().element().awaitsSync()) {
+            client.completeOldestSync();
+            replyToQueuedRequests(client);
+        }
+    }
+
+    /// A txn has been applied: sends the watch events first, then the reply.
+    void onCommit(LoggedTxn txn, Applied applied) {
+        for (Change change : applied.changes()) {
+            clients.triggerWatches(change, txn.zxid());
+        }
+        audit.onCommit(txn, applied);
+        Client client = clients.bySession(txn.header().session());
+        if (client == null) {
+            return;
+        }
+        switch (txn.txn()) {
+            case Txn.CreateSession ignored -> {
+                if (handshakes.awaitsNewSession(client)) {
+                    handshakes.accept(client);
+                }
+            }
+            case Txn.CloseSession ignored -> {
+                Client.PendingRequest head = client.queue().peek();
+                boolean byClient = head != null && head.request().op() == OpCode.CLOSE_SESSION;
+                replyToWrite(client, txn, applied.result());
+                closeConnection(
+                        client,
+                        byClient ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED,
+                        "session %s".formatted(client.session()));
+            }
+            case Txn.Failed ignored
+            when handshakes.awaitsNewSession(client) ->
+                handshakes.refuseSession(client, "the session could not be created");
+            case Txn.ZnodeTxn ignored -> replyToWrite(client, txn, applied.result());
+            case Txn.Multi ignored -> replyToWrite(client, txn, applied.result());
+            case Txn.Failed ignored -> replyToWrite(client, txn, applied.result());
+        }
+    }
+
+    private void replyToWrite(Client client, LoggedTxn txn, TxnResult result) {
+        int cxid = txn.header().cxid();
+        Client.PendingRequest head = client.queue().peek();
+        if (head == null || !head.awaitsTxn() || head.xid() != cxid) {
+            onTxnOfOtherConnection(client, txn, result);
+            return;
+        }
+        if (result.error() == ErrorCode.SESSION_MOVED) {
+            closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(client.session()));
+            return;
+        }
+        client.queue().remove();
+        client.setOwnership(Client.Ownership.OWNER);
+        OperationResult outcome = result.type() == OpCode.RECONFIG && result.error() == ErrorCode.OK
+                ? reconfigResponse(result)
+                : Operations.reply(head.request(), result);
+        ErrorCode error = translateError(client, outcome.error());
+        audit.onReply(client, head.request(), error, result);
+        send(client, new ServerMessage.Reply(cxid, zxid(), error, outcome.response()));
+        if (result.type() != OpCode.CLOSE_SESSION) {
+            // Requests that follow a closeSession get no reply.
+            replyToQueuedRequests(client);
+        }
+    }
+
+    /// A leader that logs moves accepts a connection only after all txns of the session's older connections. Under
+    /// other leaders, the txn may come from an older connection as well as from a newer one.
+    private static void onTxnOfOtherConnection(Client client, LoggedTxn txn, TxnResult result) {
+        if (client.isOpen() && SessionMove.isLoggedBy(txn)) {
+            client.setOwnership(Client.Ownership.MOVED);
+        } else if (client.isOpen() && result.error() != ErrorCode.SESSION_MOVED) {
+            client.setOwnership(Client.Ownership.UNCERTAIN);
+        }
+    }
+
+    /// The reply to a reconfig: this server's active configuration, as a read would return it.
+    private OperationResult reconfigResponse(TxnResult result) {
+        byte[] text = membership.configText().getBytes(StandardCharsets.UTF_8);
+        return OperationResult.of(
+                new Response.Data(text, Invariant.requireNonNull(result.stat(), "no stat in %s", result)));
+    }
+
+    /// ZooKeeper's leader reports an expired session when a local session tries to create an ephemeral znode.
+    /// This replaces that error with the accurate one.
+    private ErrorCode translateError(Client client, ErrorCode error) {
+        return error == ErrorCode.SESSION_EXPIRED && localSessions.contains(client.session())
+                ? ErrorCode.EPHEMERAL_ON_LOCAL_SESSION
+                : error;
+    }
+
+    private Tree tree() {
+        return earlierTree == null ? history.tree() : earlierTree;
+    }
+
+    private Zxid zxid() {
+        return tree().zxid();
+    }
+
+    private void send(Client client, ServerMessage message) {
+        clients.send(client, message);
+    }
+
+    private void closeConnection(Client client, DisconnectReason reason, String detail) {
+        clients.closeConnection(client, reason, detail);
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.replica.leader;
+
+import io.quorate.model.Zxid;
+import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.state.DiskWatchdog;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Notices that the leader's disk is far behind its followers' disks. The followers then commit without it, but the
+/// leader's own clients wait, and so does everybody once its queue is full.
+final class DiskLag {
+    /// A flush is late if it completes this long after the commit,
+    private static final long MIN_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /// and if that is this many times a follower's latency.
+    private static final int MIN_LAG_FACTOR = 4;
+
+    /// The disk is slow if all flushes were late for this long,
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// and there were at least this many.
+    private static final int SLOW_FLUSHES = 10;
+
+    private final FailoverSettings settings;
+    private final History history;
+    private final DiskWatchdog disk;
+    private final ReplicaClock clock;
+    private final Collection<Learner> learners;
+
+    /// A txn that is committed but not durable here; null if none is being measured.
+    private @Nullable Zxid awaited;
+
+    private long committedAtNanos;
+    private int lateFlushes;
+    private long firstLateNanos;
+    private long lastLateNanos;
+
+    DiskLag(ServerContext context, Collection<Learner> learners) {
+        settings = context.settings().failover();
+        history = context.history();
+        disk = context.disk();
+        clock = context.clock();
+        this.learners = learners;
+    }
+
+    void onCommitted(Zxid committed) {
+        if (awaited == null && committed.isAfter(history.durable())) {
+            awaited = committed;
+            committedAtNanos = clock.nowNanos();
+        }
+    }
+
+    void onLogFlushed() {
+        if (awaited != null && awaited.isAfter(history.durable())) {
+            return;
+        }
+        if (awaited == null || !isLate(clock.nowNanos() - committedAtNanos)) {
+            lateFlushes = 0;
+        } else {
+            firstLateNanos = lateFlushes++ == 0 ? committedAtNanos : firstLateNanos;
+            lastLateNanos = clock.nowNanos();
+        }
+        awaited = null;
+    }
+
+    private boolean isLate(long lagNanos) {
+        return lagNanos >= MIN_LAG_NANOS
+                && learners.stream()
+                        .anyMatch(learner -> !learner.isObserver()
+                                && learner.ackLatencyNanos() > 0
+                                && lagNanos >= MIN_LAG_FACTOR * learner.ackLatencyNanos());
+    }
+
+    /// If all disks stall together, nothing is committed, and another leader would not help.
+    boolean isStalled() {
+        return awaited != null
+                && disk.isTooSlowToLead()
+                && clock.nowNanos() - committedAtNanos >= settings.heartbeatNanos();
+    }
+
+    boolean isSlow() {
+        return lateFlushes >= SLOW_FLUSHES && lastLateNanos - firstLateNanos >= SLOW_NANOS;
+    }
+}

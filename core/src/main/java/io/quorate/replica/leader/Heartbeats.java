@@ -1,0 +1,174 @@
+package io.quorate.replica.leader;
+
+import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Settings;
+import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.state.DiskWatchdog;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.ListeningTime;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Oracle;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.Silence;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Pings the learners that support failover several times per `leaderTimeoutMillis`, and notices as quickly when
+/// the leader has lost its quorum. For ZooKeeper's servers, only {@link LearnerSupervision} and `syncLimit` apply.
+public final class Heartbeats {
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final Oracle oracle;
+    private final DiskWatchdog disk;
+    private final ReplicaClock clock;
+    private final ListeningTime listening;
+    private final Outbox outbox;
+    private final RequestPipeline pipeline;
+    private final OutstandingProposals proposals;
+    private final Collection<Learner> learners;
+    private final long intervalNanos;
+
+    /// The time since the synchronized learners last formed a quorum.
+    private final Silence withoutQuorum;
+
+    private List<ServerId> inSync = List.of();
+    private long dueAtNanos = Long.MIN_VALUE;
+
+    public Heartbeats(ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals) {
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        oracle = context.oracle();
+        disk = context.disk();
+        clock = context.clock();
+        listening = context.listening();
+        outbox = context.outbox();
+        this.pipeline = pipeline;
+        this.proposals = proposals;
+        learners = proposals.learners();
+        withoutQuorum = new Silence(listening, settings.failover().leaderTimeoutNanos());
+        boolean fast = settings.failover().detectsSilence() && !settings.standalone();
+        intervalNanos = fast ? Math.min(settings.failover().heartbeatNanos(), halfTickNanos()) : halfTickNanos();
+    }
+
+    private long halfTickNanos() {
+        return clock.ticksNanos(1) / 2;
+    }
+
+    /// The epoch is established.
+    public void start() {
+        withoutQuorum.restart();
+        dueAtNanos = clock.nowNanos() + intervalNanos;
+        pipeline.onSessionsRenewed(clock.nowNanos());
+        updateInSync();
+    }
+
+    /// The learner has been sent UPTODATE.
+    public void onUpToDate(Learner learner) {
+        if (learner.takesPartInFailover() && settings.failover().detectsSilence()) {
+            learner.startHeartbeats(new Silence(listening, settings.failover().leaderTimeoutNanos()));
+        }
+        updateInSync();
+    }
+
+    public long dueAtNanos() {
+        return dueAtNanos;
+    }
+
+    /// Call at {@link #dueAtNanos}.
+    ///
+    /// @return the reason to step down, or null
+    @Nullable
+    public Sentence beat() {
+        dueAtNanos = clock.nowNanos() + intervalNanos;
+        for (Learner learner : learners) {
+            if (learner.getsHeartbeats() && intervalNanos < halfTickNanos()) {
+                learner.nextPingNumber();
+                outbox.emit(new Effect.SendToPeer(learner.link(), new PeerMessage.LeaderPing(history.lastLogged())));
+            }
+        }
+        updateInSync();
+        pipeline.onSessionsRenewed(lastQuorumContactNanos());
+        return settings.failover().detectsSilence() && !oracle.applies() ? checkQuorum() : null;
+    }
+
+    /// A follower whose link has closed gets the timeout to reconnect, as a reconfiguration makes it do.
+    private @Nullable Sentence checkQuorum() {
+        boolean connected = isQuorumWith(learner -> true);
+        if (connected) {
+            withoutQuorum.restart();
+        }
+        boolean lost = connected ? !isQuorumWith(learner -> !learner.isSilent()) : withoutQuorum.isTooLong();
+        return lost ? Sentence.of("a quorum no longer answers") : null;
+    }
+
+    /// No other leader was elected before this time, so no session can expire earlier than its timeout after it.
+    private long lastQuorumContactNanos() {
+        if (isQuorumWith(learner -> false)) {
+            return clock.nowNanos();
+        }
+        return learners.stream()
+                .mapToLong(Learner::lastPacketNanos)
+                .filter(nanos -> isQuorumWith(learner -> learner.hasSentPacketSince(nanos)))
+                .max()
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /// Whether this server and the synchronized learners that pass `filter` form a quorum.
+    public boolean isQuorumWith(Predicate<Learner> filter) {
+        List<ServerId> servers = new ArrayList<>(List.of(settings.self()));
+        for (Learner learner : learners) {
+            if (learner.server() != null && learner.isAtLeast(Learner.Stage.SYNCHRONIZED) && filter.test(learner)) {
+                servers.add(learner.server());
+            }
+        }
+        return proposals.quorumConfigs().isQuorum(servers);
+    }
+
+    /// The voters that keep up, in ascending order.
+    public List<ServerId> inSync() {
+        return inSync;
+    }
+
+    /// Finds the voters that keep up, and tells the learners if they have changed.
+    public void updateInSync() {
+        Set<ServerId> voters = new TreeSet<>();
+        if (!disk.isTooSlowToLead()) {
+            voters.add(settings.self());
+        }
+        for (Learner learner : learners) {
+            ServerId server = learner.server();
+            if (server != null && !learner.isObserver() && membership.config().isVoter(server) && keepsUp(learner)) {
+                voters.add(server);
+            }
+        }
+        inSync = List.copyOf(voters);
+        for (Learner learner : learners) {
+            if (learner.takesPartInFailover() && !learner.knownInSync().equals(inSync)) {
+                learner.setKnownInSync(inSync);
+                outbox.emit(new Effect.SendToPeer(learner.link(), new PeerMessage.InSync(inSync)));
+            }
+        }
+    }
+
+    /// Every learner is pinged at least twice per tick.
+    private boolean keepsUp(Learner learner) {
+        long recently = clock.nowNanos()
+                - Math.max(clock.ticksNanos(1), settings.failover().leaderTimeoutNanos());
+        return learner.isAtLeast(Learner.Stage.ACTIVE)
+                && !learner.isSilent()
+                && !learner.isInactiveSince(recently)
+                && !learner.lagsSince(recently);
+    }
+}

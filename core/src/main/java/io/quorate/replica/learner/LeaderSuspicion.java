@@ -1,0 +1,139 @@
+package io.quorate.replica.learner;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.state.ListeningTime;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.Silence;
+import io.quorate.zab.election.Election;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/// Decides whether a silent leader is gone, long before `syncLimit`.
+///
+/// A voter leaves only when a quorum has lost the leader too, so one bad link or one paused follower causes no
+/// election. Other learners leave on their own, because the leader does not need them.
+public final class LeaderSuspicion {
+    /// Voters repeat their suspicion with every heartbeat. It counts for this many heartbeats.
+    private static final int VALID_HEARTBEATS = 3;
+
+    private final ServerId self;
+    private final ServerId leader;
+    private final FailoverSettings settings;
+    private final Election election;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final ListeningTime listening;
+
+    /// When each other voter last reported that it suspects the leader or is looking.
+    private final Map<ServerId, Long> lostAtNanos = new TreeMap<>();
+
+    private Silence silence;
+    private boolean leaderSendsHeartbeats;
+    private boolean upToDate;
+    private long askedByVoterUntilNanos = Long.MIN_VALUE;
+    private long checkAtNanos;
+
+    public LeaderSuspicion(ServerContext context, ServerId leader) {
+        self = context.settings().self();
+        this.leader = leader;
+        settings = context.settings().failover();
+        election = context.election();
+        membership = context.membership();
+        clock = context.clock();
+        listening = context.listening();
+        silence = new Silence(listening, settings.leaderTimeoutNanos());
+        checkAtNanos = settings.detectsSilence() ? clock.nowNanos() + settings.heartbeatNanos() : Long.MAX_VALUE;
+    }
+
+    /// @param timeoutMillis the leader's own setting, on which its heartbeats depend; 0 if it sends none
+    public void setLeaderTimeout(int timeoutMillis) {
+        leaderSendsHeartbeats = timeoutMillis > 0 && settings.detectsSilence();
+        silence = new Silence(
+                listening, Math.max(settings.leaderTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis)));
+    }
+
+    /// Heartbeats begin now, if the leader sends any.
+    public void onUpToDate() {
+        upToDate = true;
+        if (!leaderSendsHeartbeats) {
+            checkAtNanos = Long.MAX_VALUE;
+        }
+    }
+
+    public void onPacket() {
+        if (upToDate) {
+            silence.onPacket();
+        } else {
+            silence.restart();
+        }
+    }
+
+    public void onNotification(ServerId from, ElectionNotification notification) {
+        boolean suspects =
+                notification.suspectsLeader() && notification.vote().leader().equals(leader);
+        if (suspects) {
+            askedByVoterUntilNanos = clock.nowNanos() + validNanos();
+        }
+        if (membership.configurations().isVoter(from) && (suspects || notification.state() == ServerState.LOOKING)) {
+            lostAtNanos.put(from, clock.nowNanos());
+        } else {
+            lostAtNanos.remove(from);
+        }
+    }
+
+    private long validNanos() {
+        return VALID_HEARTBEATS * settings.heartbeatNanos();
+    }
+
+    /// Asks the other voters when the leader has become silent, and again with each heartbeat.
+    public void onTick() {
+        if (isSuspected() && isVoter()) {
+            election.suspectLeader();
+        }
+        long remainingNanos = silence.remainingNanos();
+        checkAtNanos = clock.nowNanos()
+                + (remainingNanos > 0
+                        ? Math.clamp(remainingNanos, settings.heartbeatNanos() / 16, settings.heartbeatNanos())
+                        : settings.heartbeatNanos());
+    }
+
+    public long wakeAtNanos() {
+        return checkAtNanos;
+    }
+
+    /// A learner that is not synchronized yet gets no heartbeats, so it only joins the suspicion of others.
+    public boolean isSuspected() {
+        boolean expectsPackets = upToDate ? leaderSendsHeartbeats : clock.nowNanos() < askedByVoterUntilNanos;
+        return expectsPackets && silence.isTooLong();
+    }
+
+    /// Whether this server should stop following.
+    public boolean isConfirmed() {
+        if (!isSuspected()) {
+            return false;
+        }
+        List<ServerId> servers = new ArrayList<>(List.of(self));
+        lostAtNanos.forEach((voter, nanos) -> {
+            if (clock.nowNanos() - nanos <= validNanos()) {
+                servers.add(voter);
+            }
+        });
+        return !isVoter() || membership.configurations().isQuorum(servers);
+    }
+
+    private boolean isVoter() {
+        return membership.configurations().isVoter(self);
+    }
+
+    public long silentMillis() {
+        return silence.millis();
+    }
+}

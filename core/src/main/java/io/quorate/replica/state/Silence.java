@@ -1,0 +1,53 @@
+package io.quorate.replica.state;
+
+import java.util.concurrent.TimeUnit;
+
+/// Measures how long a peer has sent nothing. The timeout adapts to distance and load: it is at least twice the
+/// longest recent gap between two packets.
+public final class Silence {
+    /// A gap counts half after this time.
+    private static final long HALF_LIFE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final ListeningTime time;
+    private final long minTimeoutNanos;
+    private long lastPacketNanos;
+    private long longestGapNanos;
+    private long longestGapAtNanos;
+
+    public Silence(ListeningTime time, long minTimeoutNanos) {
+        this.time = time;
+        this.minTimeoutNanos = minTimeoutNanos;
+        lastPacketNanos = time.nanos();
+    }
+
+    public void onPacket() {
+        long gapNanos = time.nanos() - lastPacketNanos;
+        if (2 * gapNanos > minTimeoutNanos && gapNanos > recentGapNanos()) {
+            longestGapNanos = gapNanos;
+            longestGapAtNanos = time.nanos();
+        }
+        restart();
+    }
+
+    /// Ends the silence without learning from it, as no packet was due.
+    public void restart() {
+        lastPacketNanos = time.nanos();
+    }
+
+    private long recentGapNanos() {
+        return longestGapNanos >> Math.min(Long.SIZE - 1, (time.nanos() - longestGapAtNanos) / HALF_LIFE_NANOS);
+    }
+
+    /// The time until the silence exceeds the timeout; not positive if it does.
+    public long remainingNanos() {
+        return lastPacketNanos + Math.max(minTimeoutNanos, 2 * recentGapNanos()) - time.nanos();
+    }
+
+    public boolean isTooLong() {
+        return remainingNanos() <= 0;
+    }
+
+    public long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(time.nanos() - lastPacketNanos);
+    }
+}

@@ -236,10 +236,10 @@ final class ScenarioTranscript {
             case PeerMessage.Revalidate _ -> "REVALIDATE";
             case PeerMessage.Revalidated(var _, boolean valid) -> "REVALIDATE valid=" + valid;
             case PeerMessage.HandOver(ServerId successor) -> "HANDOVER successor=" + successor;
-case PeerMessage.HandOverRequest(ServerId successor) -> "HANDOVERREQUEST successor=" + successor;
-case PeerMessage.HandOverRefused(String reason) -> "HANDOVERREFUSED " + reason;
-case PeerMessage.InSync(List<ServerId> voters) -> "INSYNC " + voters;
-case PeerMessage.Unrecognized(int type) -> "packet of type " + type;
+            case PeerMessage.HandOverRequest(ServerId successor) -> "HANDOVERREQUEST successor=" + successor;
+            case PeerMessage.HandOverRefused(String reason) -> "HANDOVERREFUSED " + reason;
+            case PeerMessage.InSync(List<ServerId> voters) -> "INSYNC " + voters;
+            case PeerMessage.Unrecognized(int type) -> "packet of type " + type;
         };
     }
 

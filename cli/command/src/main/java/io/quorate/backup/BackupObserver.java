@@ -198,9 +198,9 @@ final class BackupObserver {
             case PeerMessage.UpToDate ignored -> onUpToDate();
             case PeerMessage.LeaderPing(Zxid zxid) -> onPing(zxid);
             // These carry no txn.
-case PeerMessage.HandOver ignored -> {}
-case PeerMessage.HandOverRefused ignored -> {}
-case PeerMessage.InSync ignored -> {}
+            case PeerMessage.HandOver ignored -> {}
+            case PeerMessage.HandOverRefused ignored -> {}
+            case PeerMessage.InSync ignored -> {}
             case PeerMessage.Revalidated ignored -> {}
             case PeerMessage.Synced ignored -> {}
             case PeerMessage.Unrecognized ignored -> {}

@@ -43,7 +43,7 @@ final class MissedTxns {
     }
 
     private static long bytesOf(LoggedTxn txn) {
-        return txn.encoded().length + TXN_OVERHEAD_BYTES;
+        return (long) txn.encoded().length + TXN_OVERHEAD_BYTES;
     }
 
     /// Forgets the txns after `last`.

@@ -66,6 +66,9 @@ final class LeaderLinkChecker {
                     PeerMessage.LeaderPing _,
                     PeerMessage.Revalidated _,
                     PeerMessage.Synced _,
+                    PeerMessage.HandOver _,
+                    PeerMessage.HandOverRefused _,
+                    PeerMessage.InSync _,
                     PeerMessage.Unrecognized _ -> {
                 // Checked at the learner.
             }
@@ -84,7 +87,10 @@ final class LeaderLinkChecker {
                 epochAcknowledged = true;
             }
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(zxid, message);
-            case PeerMessage.LearnerPing _, PeerMessage.Revalidate _, PeerMessage.Forward _ -> expect(active, message);
+            case PeerMessage.HandOverRequest _,
+                    PeerMessage.LearnerPing _,
+                    PeerMessage.Revalidate _,
+                    PeerMessage.Forward _ -> expect(active, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }
     }

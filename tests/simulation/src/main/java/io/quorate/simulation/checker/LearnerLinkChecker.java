@@ -102,6 +102,7 @@ final class LearnerLinkChecker {
             case PeerMessage.Synced _, PeerMessage.Revalidated _ -> expect(stage == Stage.ACTIVE, message);
             case PeerMessage.Inform(LoggedTxn txn) -> informed(txn, message);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId _) -> informed(txn, message);
+            case PeerMessage.HandOver _, PeerMessage.HandOverRefused _, PeerMessage.InSync _ -> expect(true, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }
     }
@@ -182,6 +183,7 @@ final class LearnerLinkChecker {
             case PeerMessage.LearnerPing _,
                     PeerMessage.Revalidate _,
                     PeerMessage.Forward _,
+                    PeerMessage.HandOverRequest _,
                     PeerMessage.Unrecognized _ -> {
                 // These messages make no claim about the disk.
             }

@@ -150,7 +150,11 @@ final class MessageChecker {
             case PeerMessage.UpToDate _,
                     PeerMessage.LeaderPing _,
                     PeerMessage.Synced _,
-                    PeerMessage.Revalidated _, PeerMessage.HandOver _, PeerMessage.HandOverRefused _, PeerMessage.InSync _, PeerMessage.Unrecognized _ -> {
+                    PeerMessage.Revalidated _,
+                    PeerMessage.HandOver _,
+                    PeerMessage.HandOverRefused _,
+                    PeerMessage.InSync _,
+                    PeerMessage.Unrecognized _ -> {
                 // These messages do not refer to the history.
             }
         }
@@ -176,8 +180,12 @@ final class MessageChecker {
                     PeerMessage.UpToDate _,
                     PeerMessage.LeaderPing _,
                     PeerMessage.Synced _,
-                    PeerMessage.HandOverRefused _, PeerMessage.Revalidated _ -> master.applied().zxid();
-            case PeerMessage.CommitAndActivate _, PeerMessage.HandOver _, PeerMessage.InSync _, PeerMessage.Unrecognized _ -> throw illegal(master, message);
+                    PeerMessage.HandOverRefused _,
+                    PeerMessage.Revalidated _ -> master.applied().zxid();
+            case PeerMessage.CommitAndActivate _,
+                    PeerMessage.HandOver _,
+                    PeerMessage.InSync _,
+                    PeerMessage.Unrecognized _ -> throw illegal(master, message);
         };
         TxnHistory txnHistory = proposals.require(zxid, "forwards", master);
         checkOwn(master, txnHistory);

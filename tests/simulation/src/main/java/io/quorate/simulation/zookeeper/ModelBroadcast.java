@@ -113,8 +113,11 @@ final class ModelBroadcast {
                 send(learner.link, new PeerMessage.Revalidated(session, valid));
             }
             case PeerMessage.Forward forward -> forwarded(learner, forward);
-            case PeerMessage.LearnerInfo _, PeerMessage.AckEpoch _, PeerMessage.Ack _, PeerMessage.Unrecognized _ ->
-                throw Invariant.violation("%s is handled elsewhere", message);
+            case PeerMessage.HandOverRequest _,
+                    PeerMessage.LearnerInfo _,
+                    PeerMessage.AckEpoch _,
+                    PeerMessage.Ack _,
+                    PeerMessage.Unrecognized _ -> throw Invariant.violation("%s is handled elsewhere", message);
         }
     }
 

@@ -143,6 +143,9 @@ final class ModelFollower implements ModelRole {
                     PeerMessage.Synced _,
                     PeerMessage.Inform _,
                     PeerMessage.InformAndActivate _,
+                    PeerMessage.HandOver _,
+                    PeerMessage.HandOverRefused _,
+                    PeerMessage.InSync _,
                     PeerMessage.Unrecognized _ -> {
                 // Replies to client requests or messages for observers; the model has no use for either.
             }

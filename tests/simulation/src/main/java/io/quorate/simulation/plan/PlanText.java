@@ -1,6 +1,7 @@
 package io.quorate.simulation.plan;
 
 import io.quorate.replica.EpochLimits;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.simulation.world.EnsembleSettings;
@@ -63,6 +64,8 @@ public final class PlanText {
         settings.put("observerMasters", membership.observerMasters() ? 1L : 0);
         settings.put("groups", (long) membership.groups());
         settings.put("bytesPerSecond", setting.bytesPerSecond());
+        settings.put("maxHoldMillis", (long) setting.failover().maxHoldMillis());
+        settings.put("leaderTimeoutMillis", (long) setting.failover().leaderTimeoutMillis());
         return settings;
     }
 
@@ -116,6 +119,8 @@ public final class PlanText {
                 take(keys, "observerMasters") != 0,
                 (int) take(keys, "groups"));
         settings.bytesPerSecond = take(keys, "bytesPerSecond");
+        settings.failover =
+                new FailoverSettings((int) take(keys, "maxHoldMillis"), (int) take(keys, "leaderTimeoutMillis"));
         Plan plan = new Plan(
                 take(keys, "seed"), settings.build(), (int) take(keys, "clients"), take(keys, "calmAtMillis"), actions);
         if (!keys.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.quorate.simulation.plan;
 
 import io.quorate.replica.EpochLimits;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
@@ -87,6 +88,7 @@ public final class StormGenerator {
         settings.linearizableReads = streams.stream("reads").nextInt(4) == 0;
         settings.watchHistoryBytes = pick(streams.stream("watches"), 300, 5000, 1 << 20);
         settings.readOnlyMode = streams.stream("read-only").nextInt(3) == 0;
+        settings.failover = failover(streams.stream("failover"), settings.tickMillis);
         if (options.zookeepers() > 0) {
             // Mixed ensembles have no reconfiguration, extension operations or local sessions.
             settings.others = zooKeepers(streams.stream("others"), servers, options);
@@ -151,6 +153,14 @@ public final class StormGenerator {
     private static EpochLimits epoch(RandomGenerator random) {
         int handOver = pick(random, 0, 0, 0, 20, 200);
         return handOver == 0 ? EpochLimits.DEFAULT : new EpochLimits(handOver, handOver + random.nextInt(50));
+    }
+
+    /// The times are in tenths of a tick. With a tick of two seconds, 25 and 4 give the defaults. The leader's timeout
+    /// is always shorter than `syncLimit`.
+    private static FailoverSettings failover(RandomGenerator random, int tickMillis) {
+        int holdTenths = pick(random, 0, 5, 25, 25, 25, 100, 100, 100);
+        int timeoutTenths = pick(random, 0, 4, 4, 10, 10, 15, 15, 15);
+        return new FailoverSettings(holdTenths * tickMillis / 10, timeoutTenths * tickMillis / 10);
     }
 
     private static NewSessions newSessions(RandomStreams randomStreams) {

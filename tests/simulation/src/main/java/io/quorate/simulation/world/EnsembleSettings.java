@@ -1,6 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.replica.EpochLimits;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.storage.directory.StorageSettings;
@@ -21,6 +22,7 @@ import io.quorate.storage.directory.StorageSettings;
 /// @param storage the settings for logs and snapshots
 /// @param membership observers, spare machines, and whether the membership can change
 /// @param bytesPerSecond the bandwidth between two servers; 0 for no limit
+/// @param failover whether servers hold clients and detect silence
 public record EnsembleSettings(
         int servers,
         int tickMillis,
@@ -37,7 +39,8 @@ public record EnsembleSettings(
         StorageSettings storage,
         ZooKeeperPeers others,
         Membership membership,
-        long bytesPerSecond) {
+        long bytesPerSecond,
+        FailoverSettings failover) {
 
     /// The number of voters, observers and spare machines.
     public int machines() {
@@ -87,6 +90,7 @@ public record EnsembleSettings(
         public ZooKeeperPeers others = ZooKeeperPeers.NONE;
         public Membership membership = Membership.FIXED;
         public long bytesPerSecond;
+        public FailoverSettings failover = FailoverSettings.OFF;
 
         public EnsembleSettings build() {
             return new EnsembleSettings(
@@ -106,7 +110,8 @@ public record EnsembleSettings(
                             preallocBytes, logSizeLimitBytes, true, recentTxns, maxRecordBytes, true, true, false),
                     others,
                     membership,
-                    bytesPerSecond);
+                    bytesPerSecond,
+                    failover);
         }
     }
 }

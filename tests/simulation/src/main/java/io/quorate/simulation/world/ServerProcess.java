@@ -145,7 +145,7 @@ final class ServerProcess {
                 new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
                 machine.random().nextLong());
         long startMillis = directory.recordStart(machine.clock().wallMillis());
-        Replica replica = new Replica(settings, configurations, recovered, startMillis);
+        Replica replica = new Replica(settings.with(setting.failover()), configurations, recovered, startMillis);
         return new ServerProcess(
                 world, machine, new ServerLogic.QuorateReplica(replica), directory, recovered, configurations);
     }

@@ -1,6 +1,5 @@
 package io.quorate.runtime;
 
-import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.TxnSizeLimits;
@@ -33,7 +32,7 @@ public final class ReplicaSettings {
                 config.znodes().writes(),
                 config.znodes().cleaner(),
                 membership.settings(),
-                FailoverSettings.DEFAULT,
+                config.failover(),
                 seed);
     }
 }

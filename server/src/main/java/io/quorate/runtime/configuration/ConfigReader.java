@@ -2,6 +2,7 @@ package io.quorate.runtime.configuration;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ServerId;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.runtime.configuration.ServerConfig.Clients;
 import io.quorate.runtime.configuration.ServerConfig.Directories;
@@ -131,12 +132,14 @@ public final class ConfigReader {
         ServerConfig.PeerTiming peers = PeerSection.read(values, timing);
         AuthSettings auth = AuthSection.read(values, section.hasSecureClients());
         ServerConfig.Znodes znodes = ZnodesSection.read(values, membership.self());
+        FailoverSettings failover = FailoverSection.read(values);
         ConfigWarnings.collect(values, entries, system);
         return new ServerConfig(
                 file,
                 membership,
                 timing,
                 peers,
+                failover,
                 clients,
                 TlsSection.ofClients(values, secure),
                 TlsSection.ofPeers(values),

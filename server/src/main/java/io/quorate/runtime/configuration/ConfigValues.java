@@ -147,6 +147,12 @@ final class ConfigValues {
         return (int) propertyLong(key, defaultValue, atLeast, Integer.MAX_VALUE, expected);
     }
 
+    /// Reads a non-negative number for a key that ZooKeeper does not have. An invalid value is therefore an error.
+    int strictProperty(String key, int defaultValue, String expected) throws InvalidConfigException {
+        String value = property(key);
+        return value == null ? defaultValue : parse(key, value, 0, expected + commentHint(value));
+    }
+
     /// Like {@link #propertyNumber}, but raises smaller values to `min`, as ZooKeeper does for such keys.
     int propertyAtLeast(int min, String key, int defaultValue, String expected) {
         return Math.max(min, propertyNumber(key, defaultValue, Integer.MIN_VALUE, expected));
@@ -209,8 +215,11 @@ final class ConfigValues {
 
     /// Builds the warning for an invalid value. As in ZooKeeper, a trailing comment is part of a property's value.
     static String invalidValue(String key, String value, String expected) {
-        return key + "=" + value + " cannot be used: expected " + expected
-                + (value.contains("#") ? ", and comments on lines of their own" : "");
+        return key + "=" + value + " cannot be used: expected " + expected + commentHint(value);
+    }
+
+    private static String commentHint(String value) {
+        return value.contains("#") ? ", and comments on lines of their own" : "";
     }
 
     /// As in ZooKeeper, anything but `true` is false.

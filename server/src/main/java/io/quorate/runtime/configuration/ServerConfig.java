@@ -4,6 +4,7 @@ import io.quorate.auth.AuthSettings;
 import io.quorate.model.ServerId;
 import io.quorate.operation.WriteSettings;
 import io.quorate.replica.CleanerSettings;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.MembershipSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.ServiceSettings;
@@ -38,6 +39,7 @@ public record ServerConfig(
         Membership membership,
         Timing timing,
         PeerTiming peers,
+        FailoverSettings failover,
         Clients clients,
         @Nullable ClientTls clientTls,
         @Nullable PeerTls peerTls,
@@ -54,6 +56,46 @@ public record ServerConfig(
     public ServerConfig {
         fourLetterWords = Set.copyOf(fourLetterWords);
         warnings = List.copyOf(warnings);
+    }
+
+    /// The constructor of release 0.2.0, with the default failover settings.
+    public ServerConfig(
+            @Nullable Path file,
+            Membership membership,
+            Timing timing,
+            PeerTiming peers,
+            Clients clients,
+            @Nullable ClientTls clientTls,
+            @Nullable PeerTls peerTls,
+            @Nullable ClientSasl clientSasl,
+            @Nullable PeerSasl peerSasl,
+            Directories directories,
+            Storage storage,
+            AuthSettings auth,
+            Znodes znodes,
+            Set<String> fourLetterWords,
+            Admin admin,
+            Monitoring monitoring,
+            List<String> warnings) {
+        this(
+                file,
+                membership,
+                timing,
+                peers,
+                FailoverSettings.DEFAULT,
+                clients,
+                clientTls,
+                peerTls,
+                clientSasl,
+                peerSasl,
+                directories,
+                storage,
+                auth,
+                znodes,
+                fourLetterWords,
+                admin,
+                monitoring,
+                warnings);
     }
 
     /// This server's id and its ensemble.

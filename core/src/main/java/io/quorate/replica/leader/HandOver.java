@@ -15,11 +15,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the leadership to a follower without an election: on request, at the end of the epoch's zxids, and when
-/// this server's disk stalls or stays slow.
+/// this server's disk stalls or stays slow. A reconfiguration designates its successor itself, and only waits here.
 ///
 /// The leader stops proposing and sends HANDOVER. The successor gets it after all proposals, so no server has a more
 /// recent history. The next epoch starts with discovery like any other, so safety does not depend on the choice.
@@ -87,6 +88,10 @@ public final class HandOver {
     /// Call after the leader has committed txns.
     public void onCommitted() {
         diskLag.onCommitted(proposals.committed());
+        if (successor == null && proposals.successor() != null) {
+            successor = proposals.successor();
+            leaveAtNanos = clock.nowNanos() + clock.ticksNanos(1);
+        }
     }
 
     public void onLogFlushed() {
@@ -162,16 +167,22 @@ public final class HandOver {
         return successor != null;
     }
 
-    /// The successor, once it has closed its link or the wait is over; otherwise null. Closing the link from this
-    /// side could discard HANDOVER.
+    /// The successor, once the learners have disconnected or the wait is over; otherwise null. Closing a link from this
+    /// side could discard the packet that names the successor.
     @Nullable
     public ServerId completedTo() {
-        ServerId next = successor;
-        return next != null
+        return successor != null
                         && (clock.nowNanos() >= leaveAtNanos
-                                || learners.stream().noneMatch(learner -> next.equals(learner.server())))
-                ? next
+                                || learners.stream().noneMatch(this::isAwaited))
+                ? successor
                 : null;
+    }
+
+    /// After a reconfiguration, every learner needs the commit. Otherwise the others find the successor anyway.
+    private boolean isAwaited(Learner learner) {
+        return proposals.successor() != null
+                ? learner.isAtLeast(Learner.Stage.SYNCHRONIZING)
+                : Objects.equals(learner.server(), successor);
     }
 
     /// `Long.MAX_VALUE` until the handover starts.

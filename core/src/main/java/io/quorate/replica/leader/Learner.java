@@ -6,9 +6,14 @@ import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.Status;
 import io.quorate.replica.state.Silence;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The state that a leader or observer master keeps for one connected learner.
@@ -78,6 +83,27 @@ public final class Learner {
     public Learner(LinkId link, long nowNanos) {
         this.link = link;
         lastPacketNanos = nowNanos;
+    }
+
+    /// Counts a leader's learners for its status.
+    public static Status.Learners count(Collection<Learner> learners, EnsembleConfig config) {
+        int followers = 0;
+        int nonVoting = 0;
+        Map<LinkId, ServerId> observing = new HashMap<>();
+        for (Learner learner : learners) {
+            ServerId server = learner.server();
+            if (learner.stage() != Stage.ACTIVE || server == null) {
+                continue;
+            }
+            if (learner.isObserver()) {
+                observing.put(learner.link(), server);
+            } else if (config.isVoter(server)) {
+                followers++;
+            } else {
+                nonVoting++;
+            }
+        }
+        return new Status.Learners(learners.size(), followers, nonVoting, observing);
     }
 
     public LinkId link() {

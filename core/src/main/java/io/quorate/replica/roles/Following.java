@@ -1,12 +1,9 @@
 package io.quorate.replica.roles;
 
-import io.quorate.model.OpCode;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.operation.RequestSize;
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -21,18 +18,17 @@ import io.quorate.replica.leader.Learner;
 import io.quorate.replica.leader.ObserverMaster;
 import io.quorate.replica.learner.DeferredSnapshot;
 import io.quorate.replica.learner.DigestCheck;
-import io.quorate.replica.learner.LeaderSuspicion;
+import io.quorate.replica.learner.LeaderLink;
 import io.quorate.replica.learner.LearnerRole;
 import io.quorate.replica.learner.ReceivedProposals;
-import io.quorate.replica.learner.Redials;
 import io.quorate.replica.learner.RequestForwarding;
+import io.quorate.replica.learner.TruncationBuffer;
 import io.quorate.replica.state.AfterTxn;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Applied;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -83,23 +79,18 @@ public final class Following implements Role {
     /// The leader or, for an observer, possibly an observer master, which acts as its leader.
     private final ServerId leader;
 
-    private final RequestForwarding forwarding = new RequestForwarding(this::forwardToLeader);
+    private final LeaderLink link;
+    private final RequestForwarding forwarding;
     private final ObserverMaster observers;
     private final LearnerRole role;
     private final ReceivedProposals proposals;
     private final DigestCheck digests;
     private final DeferredSnapshot deferredSnapshot;
-
-    private final LeaderSuspicion suspicion;
-    private final Redials redials = new Redials();
+    private final TruncationBuffer buffered;
 
     /// The leader's replies to revalidations, which wait until the txns before them are applied.
     private final AfterTxn revalidations = new AfterTxn();
 
-    /// After a handover, LEADERINFO must arrive by this time.
-    private long contactByNanos;
-
-    private LinkId link;
     private boolean leaderSupportsFailover;
     private List<ServerId> inSync = List.of();
     private @Nullable ServerId handedOverTo;
@@ -111,21 +102,17 @@ public final class Following implements Role {
     /// The last zxid of the leader's initial history, which must be durable before NEWLEADER is acknowledged.
     private Zxid initialHistory = Zxid.ZERO;
 
-    /// The packets that arrive while the log is being truncated.
-    private final ArrayDeque<PeerMessage.FromLeader> buffered = new ArrayDeque<>();
-
-    private long bufferedBytes;
     private boolean truncating;
 
     /// The leader that a reconfiguration has designated. It is followed once all committed txns are applied.
     private @Nullable ServerId successor;
 
-    private long deadlineNanos;
     private @Nullable Sentence failure;
 
+    /// @param contactByNanos after a handover, LEADERINFO must arrive by this time
     Following(ServerContext context, RequestPipeline pipeline, ServerId elected, long contactByNanos) {
         this.context = context;
-        this.contactByNanos = contactByNanos;
+
         settings = context.settings();
         history = context.history();
         clock = context.clock();
@@ -133,11 +120,12 @@ public final class Following implements Role {
         this.pipeline = pipeline;
         role = new LearnerRole(settings.self(), context.membership(), elected, context.nextMaster(elected));
         leader = role.master();
-        link = context.nextOutgoingLink();
+        link = new LeaderLink(context, role, contactByNanos, this::fail);
+        forwarding = new RequestForwarding(link::forward);
         observers = new ObserverMaster(context, pipeline, forwarding);
         proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
         digests = new DigestCheck(history, outbox);
-        suspicion = new LeaderSuspicion(context, leader);
+        buffered = new TruncationBuffer(settings);
         boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver();
         deferredSnapshot = new DeferredSnapshot(settings, context.membership(), clock, defers);
         if (deferredSnapshot.isDeferred()) {
@@ -148,26 +136,17 @@ public final class Following implements Role {
     @Override
     public Role enter() {
         outbox.emit(new Effect.StateChanged(state(), roleName() + " - discovery"));
-        dial();
+        link.dial();
         return this;
-    }
-
-    private void dial() {
-        redials.markDialed();
-        int connectTicks = settings.peers().connectTicks();
-        int limitTicks = connectTicks == 0 ? settings.initLimitTicks() : connectTicks;
-        resetTimeout(limitTicks);
-        long limitMillis = (long) limitTicks * settings.tickMillis();
-        outbox.emit(role.connect(link, limitMillis));
     }
 
     @Override
     public Role step(Event event) {
         switch (event) {
-            case Event.LeaderConnected(LinkId eventLink) when eventLink.equals(link) -> sendLearnerInfo();
+            case Event.LeaderConnected(LinkId eventLink) when link.hasId(eventLink) -> sendLearnerInfo();
             case Event.FromLeader(LinkId eventLink, PeerMessage.FromLeader message)
-            when eventLink.equals(link) -> {
-                onLeaderActivity();
+            when link.hasId(eventLink) -> {
+                link.onActivity();
                 if (truncating) {
                     buffer(message);
                 } else {
@@ -175,20 +154,18 @@ public final class Following implements Role {
                 }
             }
             case Event.SnapshotReceived(LinkId eventLink, var tree)
-            when eventLink.equals(link) -> {
+            when link.hasId(eventLink) -> {
                 context.membership().proposeFromSnapshot(tree);
                 history.install(tree);
                 pipeline.onSnapshotReceived();
                 proposals.startAt(tree.zxid());
             }
-            case Event.TransferProgress(LinkId eventLink) when eventLink.equals(link) -> onLeaderActivity();
-            case Event.LinkLost(LinkId eventLink) when eventLink.equals(link) -> onLinkLost();
+            case Event.TransferProgress(LinkId eventLink) when link.hasId(eventLink) -> link.onActivity();
+            case Event.LinkLost(LinkId eventLink) when link.hasId(eventLink) -> onLinkLost();
             case Event.Tick ignored
             when clock.nowNanos() >= deferredSnapshot.requestAtNanos() ->
                 fail(Sentence.of("the epoch is established; reconnects to request a snapshot"));
-            case Event.Tick ignored
-            when clock.nowNanos() >= Math.min(deadlineNanos, contactByNanos) ->
-                fail(Sentence.of("leader %s has timed out", leader));
+
             case Event.Tick ignored
             when phase == Phase.BROADCAST && context.disk().isStalled() ->
                 fail(Sentence.of("its disk does not complete writes"));
@@ -197,11 +174,11 @@ public final class Following implements Role {
             case Event.TruncationRefused(Zxid zxid) ->
                 failAndRequireSnapshot(
                         Sentence.of("cannot truncate the log to zxid %s, which it does not contain", zxid));
-            case Event.Tick ignored -> onTick();
-            case Event.NotificationReceived(ServerId from, var notification) -> {
-                suspicion.onNotification(from, notification);
-                leaveIfLeaderIsGone();
+            case Event.Tick ignored -> {
+                link.onTick();
+                observers.onTick();
             }
+            case Event.NotificationReceived(ServerId from, var notification) -> link.onNotification(from, notification);
             case Event.LearnerConnected(LinkId eventLink) -> observers.onConnected(eventLink);
             case Event.FromLearner(LinkId eventLink, var message) -> observers.onPacket(eventLink, message);
             case Event.TransferProgress(LinkId eventLink) -> observers.onTransferProgress(eventLink);
@@ -230,37 +207,11 @@ public final class Following implements Role {
                 : this;
     }
 
-    private void onLeaderActivity() {
-        resetTimeout();
-        suspicion.onPacket();
-    }
-
-    private void onTick() {
-        observers.onTick();
-        if (clock.nowNanos() >= redials.dueAtNanos()) {
-            dial();
-        }
-        if (clock.nowNanos() >= suspicion.wakeAtNanos()) {
-            suspicion.onTick();
-            leaveIfLeaderIsGone();
-        }
-    }
-
-    private void leaveIfLeaderIsGone() {
-        if (suspicion.isConfirmed()) {
-            // The election need not wait for its vote.
-            context.election().onPeerLost(leader, clock.nowNanos());
-            fail(Sentence.of("leader %s has sent nothing for %d ms", leader, suspicion.silentMillis()));
-        }
-    }
-
     private void onLinkLost() {
         if (phase == Phase.DISCOVERY && context.election().vote().hasLongCounter()) {
             fail(longCountersUnsupported());
-        } else if (phase == Phase.DISCOVERY && !redials.isExhausted()) {
+        } else if (phase == Phase.DISCOVERY && link.tryRedial()) {
             phase = Phase.CONNECTING;
-            link = context.nextOutgoingLink();
-            redials.schedule(clock.nowNanos());
         } else {
             fail(Sentence.of("the link to leader %s broke", leader));
         }
@@ -298,7 +249,7 @@ public final class Following implements Role {
 
     @Override
     public List<ServerId> inSync() {
-        return suspicion.isSuspected() ? List.of() : inSync;
+        return link.isSilent() ? List.of() : inSync;
     }
 
     @Override
@@ -321,7 +272,7 @@ public final class Following implements Role {
 
     private void sendLearnerInfo() {
         phase = Phase.DISCOVERY;
-        resetTimeout(settings.initLimitTicks());
+        link.onActivity();
         send(new PeerMessage.LearnerInfo(
                 role.isObserver(),
                 history.acceptedEpoch(),
@@ -398,12 +349,10 @@ public final class Following implements Role {
         }
         epoch = info.newEpoch();
         forwarding.setSupportsExtensions(info.extensions());
-        contactByNanos = Long.MAX_VALUE;
-        if (info.failover() != null) {
-            leaderSupportsFailover = true;
-            forwarding.setLogsSessionMoves(info.failover().logsSessionMoves());
-            suspicion.setLeaderTimeout(info.failover().timeoutMillis());
-        }
+        link.onLeaderInfo(info.failover());
+        leaderSupportsFailover = info.failover() != null;
+        forwarding.setLogsSessionMoves(
+                info.failover() != null && info.failover().logsSessionMoves());
         if (epoch < history.acceptedEpoch()) {
             fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
@@ -455,16 +404,9 @@ public final class Following implements Role {
         }
     }
 
-    /// Buffers a packet during truncation. If the buffer overflows, the learner reconnects and gets the txns again.
     private void buffer(PeerMessage.FromLeader message) {
         buffered.add(message);
-        if (message instanceof PeerMessage.Proposal(LoggedTxn txn)) {
-            bufferedBytes += txn.encoded().length;
-        } else if (message instanceof PeerMessage.Inform(LoggedTxn txn)) {
-            bufferedBytes += txn.encoded().length;
-        }
-        // Allow for a DIFF from the leader's txn cache, and the same amount of new txns.
-        if (bufferedBytes > 2 * settings.txnCacheBytes()) {
+        if (buffered.hasOverflowed()) {
             fail(Sentence.of("the leader sent more txns than fit in memory while the log was being truncated"));
         }
     }
@@ -545,8 +487,7 @@ public final class Following implements Role {
             return;
         }
         phase = Phase.BROADCAST;
-        resetTimeout(settings.syncLimitTicks());
-        suspicion.onUpToDate();
+        link.onUpToDate();
         context.membership().writeConfigNode();
         context.election().adoptEpoch(epoch);
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
@@ -627,15 +568,6 @@ public final class Following implements Role {
         return true;
     }
 
-    /// Restarts the timeout for the leader. It limits inactivity, not the duration of a transfer.
-    private void resetTimeout() {
-        resetTimeout(phase == Phase.BROADCAST ? settings.syncLimitTicks() : settings.initLimitTicks());
-    }
-
-    private void resetTimeout(int ticks) {
-        deadlineNanos = clock.nowNanos() + clock.ticksNanos(ticks);
-    }
-
     private void failAndRequireSnapshot(Sentence reason) {
         context.requireSnapshot(reason);
         fail(reason);
@@ -648,21 +580,8 @@ public final class Following implements Role {
         }
     }
 
-    /// ZooKeeper's leader closes the link if a packet exceeds its size limit. An oversized request is therefore
-    /// replaced by a malformed multi, the only request that every leader answers with the right error.
-    private void forwardToLeader(PeerMessage.FromLearner message) {
-        int bytes = context.peerTxnLimits().bytesOf(leader);
-        if (message instanceof PeerMessage.Forward forward && !RequestSize.isWithin(bytes, forward.request())) {
-            outbox.emit(new Effect.TxnTooLarge(forward.session(), bytes, leader));
-            Request malformed = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
-            send(new PeerMessage.Forward(forward.session(), forward.cxid(), malformed, forward.identities()));
-        } else {
-            send(message);
-        }
-    }
-
     private void send(PeerMessage.FromLearner message) {
-        outbox.emit(new Effect.SendToPeer(link, message));
+        link.send(message);
     }
 
     @Override
@@ -671,14 +590,12 @@ public final class Following implements Role {
         context.setNeededForQuorum(deferredSnapshot.hasWithheldHistory() && phase == Phase.EPOCH_ACCEPTED);
         pipeline.hold();
         observers.close();
-        outbox.emit(new Effect.CloseLink(link));
+        link.close();
     }
 
     @Override
     public long wakeAtNanos() {
-        long leaderNanos = Math.min(
-                Math.min(deadlineNanos, contactByNanos), Math.min(redials.dueAtNanos(), suspicion.wakeAtNanos()));
-        return Math.min(Math.min(leaderNanos, deferredSnapshot.requestAtNanos()), observers.wakeAtNanos());
+        return Math.min(Math.min(link.wakeAtNanos(), deferredSnapshot.requestAtNanos()), observers.wakeAtNanos());
     }
 
     @Override

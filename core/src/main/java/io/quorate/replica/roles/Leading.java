@@ -13,6 +13,7 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.leader.Broadcast;
+import io.quorate.replica.leader.Electors;
 import io.quorate.replica.leader.HandOver;
 import io.quorate.replica.leader.Heartbeats;
 import io.quorate.replica.leader.Learner;
@@ -26,15 +27,12 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Tree;
 import io.quorate.zab.discovery.Discovery;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The role of the leader: agree on a new epoch with a quorum, synchronize the quorum with this server's history,
@@ -71,9 +69,7 @@ public final class Leading implements Role {
     private final Broadcast broadcast;
     private final Heartbeats heartbeats;
     private final HandOver handOver;
-
-    /// The voters that elected this server and have started another election since.
-    private final Set<ServerId> lookingAgain = new TreeSet<>();
+    private final Electors electors;
 
     /// After a handover, a quorum must have connected by this time.
     private final long contactByNanos;
@@ -83,10 +79,6 @@ public final class Leading implements Role {
     private long pingAtNanos = Long.MAX_VALUE;
     private boolean awaitsQuorumContact;
     private @Nullable Sentence failure;
-
-    /// After a reconfiguration has designated another leader, this one steps down when all learners have
-    /// disconnected, or at this time.
-    private long leaveAtNanos = Long.MAX_VALUE;
 
     /// Set while a restored snapshot is being written. No client is served and nothing is proposed.
     private boolean isRestoring;
@@ -114,6 +106,7 @@ public final class Leading implements Role {
         broadcast = new Broadcast(context, pipeline, proposals, this::drop);
         heartbeats = new Heartbeats(context, pipeline, proposals);
         handOver = new HandOver(context, proposals, heartbeats);
+        electors = new Electors(context, learners.values());
         newLeaderAcks.add(settings.self());
     }
 
@@ -151,8 +144,8 @@ public final class Leading implements Role {
                 handOver.onLogFlushed();
             }
             case Event.NotificationReceived(ServerId from, var notification) -> {
-                if (notification.state() == ServerState.LOOKING) {
-                    onVoterLooking(from, notification.vote().round());
+                if (notification.state() == ServerState.LOOKING && phase != Phase.BROADCAST) {
+                    failure = electors.onVote(from, notification.vote(), phase == Phase.DISCOVERY);
                 }
             }
             case Event.ClientRequest ignored -> {
@@ -196,25 +189,13 @@ public final class Leading implements Role {
             outbox.explain(Sentence.of("no longer leads: %s", failure));
             return new Looking(context, pipeline);
         }
-        ServerId handedOverTo = handOver.completedTo();
-        if (handedOverTo != null) {
-            return Looking.afterHandOver(context, pipeline, handedOverTo);
+        ServerId successor = handOver.completedTo();
+        if (successor == null) {
+            return this;
         }
-        ServerId successor = proposals.successor();
-        return successor != null && isReadyToLeave() ? leaveAfterReconfiguration(successor) : this;
-    }
-
-    /// Followers disconnect when they learn of the new leader, so a connected follower may not have received the
-    /// commit yet. The leader waits up to one tick for them.
-    private boolean isReadyToLeave() {
-        if (leaveAtNanos == Long.MAX_VALUE) {
-            leaveAtNanos = clock.nowNanos() + clock.ticksNanos(1);
+        if (proposals.successor() == null) {
+            return Looking.afterHandOver(context, pipeline, successor);
         }
-        boolean alone = learners.values().stream().noneMatch(learner -> learner.isAtLeast(Learner.Stage.SYNCHRONIZING));
-        return alone || clock.nowNanos() >= leaveAtNanos;
-    }
-
-    private Role leaveAfterReconfiguration(ServerId successor) {
         outbox.explain(Sentence.of("hands over the leadership to %s after a reconfiguration", successor));
         return Looking.after(context, pipeline, successor);
     }
@@ -477,7 +458,7 @@ public final class Leading implements Role {
 
     private void onTick() {
         synchronizer.onTick();
-        if (proposals.successor() != null || handOver.hasStarted()) {
+        if (handOver.hasStarted()) {
             return;
         }
         if (clock.nowNanos() >= phaseEndsAtNanos) {
@@ -508,35 +489,6 @@ public final class Leading implements Role {
     private void pingSynchronizingLearners() {
         broadcast.pingSynchronizingLearners();
         pingAtNanos = clock.nowNanos() + clock.ticksNanos(1) / 2;
-    }
-
-    /// A voter that elected this leader and is looking again will not connect. The leader steps down early,
-    /// because the other servers may need it for a quorum.
-    private void onVoterLooking(ServerId voter, long round) {
-        if (phase == Phase.BROADCAST || !context.election().isElectedBy(voter)) {
-            return;
-        }
-        if (round > context.election().vote().round()) {
-            lookingAgain.add(voter);
-        }
-        int waitMillis = settings.peers().epochWaitMillis();
-        long startedAtNanos = phaseEndsAtNanos - clock.ticksNanos(settings.initLimitTicks());
-        boolean hasWaited = phase == Phase.DISCOVERY
-                && waitMillis >= 0
-                && clock.nowNanos() - startedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
-        if (hasWaited || (lookingAgain.contains(voter) && !canStillGetQuorum())) {
-            failure = Sentence.of("server %s voted for it, but is looking for a leader again", voter);
-        }
-    }
-
-    /// A looking server follows only a leader that already has a quorum, so it cannot complete one.
-    private boolean canStillGetQuorum() {
-        Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
-        membership.configurations().voterIds().stream()
-                .filter(voter -> context.election().isElectedBy(voter) && !lookingAgain.contains(voter))
-                .forEach(servers::add);
-        learners.values().stream().map(Learner::server).filter(Objects::nonNull).forEach(servers::add);
-        return membership.config().isQuorum(servers) || context.oracle().applies();
     }
 
     private void drop(Learner learner) {
@@ -575,9 +527,7 @@ public final class Leading implements Role {
         if (handOver.hasStarted()) {
             return handOver.leaveAtNanos();
         }
-        if (proposals.successor() != null) {
-            return leaveAtNanos;
-        }
+
         return phase == Phase.BROADCAST
                 ? Math.min(heartbeats.dueAtNanos(), broadcast.wakeAtNanos())
                 : Math.min(phaseEndsAtNanos, pingAtNanos);
@@ -603,23 +553,7 @@ public final class Leading implements Role {
 
     @Override
     public Status.Learners learners() {
-        int followers = 0;
-        int nonVoting = 0;
-        Map<LinkId, ServerId> observing = new HashMap<>();
-        for (Learner learner : learners.values()) {
-            ServerId server = learner.server();
-            if (learner.stage() != Learner.Stage.ACTIVE || server == null) {
-                continue;
-            }
-            if (learner.isObserver()) {
-                observing.put(learner.link(), server);
-            } else if (membership.config().isVoter(server)) {
-                followers++;
-            } else {
-                nonVoting++;
-            }
-        }
-        return new Status.Learners(learners.size(), followers, nonVoting, observing);
+        return Learner.count(learners.values(), membership.config());
     }
 
     @Override

@@ -1,0 +1,72 @@
+package io.quorate.replica.leader;
+
+import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.Vote;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Oracle;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.zab.election.Election;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The voters that elected a leader whose epoch is not established yet. A voter that is looking again follows only
+/// a leader that already has a quorum, so the leader steps down instead of waiting for it until `initLimit`.
+public final class Electors {
+    private final Settings settings;
+    private final Election election;
+    private final Membership membership;
+    private final Oracle oracle;
+    private final ReplicaClock clock;
+    private final Collection<Learner> learners;
+    private final long electedAtNanos;
+
+    /// The electors that have started another election.
+    private final Set<ServerId> lookingAgain = new TreeSet<>();
+
+    public Electors(ServerContext context, Collection<Learner> learners) {
+        settings = context.settings();
+        election = context.election();
+        membership = context.membership();
+        oracle = context.oracle();
+        clock = context.clock();
+        this.learners = learners;
+        electedAtNanos = clock.nowNanos();
+    }
+
+    /// Handles a vote of a looking server.
+    ///
+    /// @param awaitsLearnerInfo whether the leader still waits for FOLLOWERINFO from a quorum
+    /// @return the reason to step down, or null
+    @Nullable
+    public Sentence onVote(ServerId voter, Vote vote, boolean awaitsLearnerInfo) {
+        if (!election.isElectedBy(voter)) {
+            return null;
+        }
+        if (vote.round() > election.vote().round()) {
+            lookingAgain.add(voter);
+        }
+        int waitMillis = settings.peers().epochWaitMillis();
+        boolean hasWaited = awaitsLearnerInfo
+                && waitMillis >= 0
+                && clock.nowNanos() - electedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        return hasWaited || (lookingAgain.contains(voter) && !canStillGetQuorum())
+                ? Sentence.of("server %s voted for it, but is looking for a leader again", voter)
+                : null;
+    }
+
+    private boolean canStillGetQuorum() {
+        Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
+        membership.configurations().voterIds().stream()
+                .filter(voter -> election.isElectedBy(voter) && !lookingAgain.contains(voter))
+                .forEach(servers::add);
+        learners.stream().map(Learner::server).filter(Objects::nonNull).forEach(servers::add);
+        return membership.config().isQuorum(servers) || oracle.applies();
+    }
+}

@@ -1,0 +1,162 @@
+package io.quorate.replica.learner;
+
+import io.quorate.model.OpCode;
+import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.operation.RequestSize;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Effect;
+import io.quorate.replica.LinkId;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerTxnLimits;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.zab.election.Election;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A learner's link to its leader or observer master: connects, sends, and decides when the leader has timed out.
+public final class LeaderLink {
+    private final Settings settings;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
+    private final Election election;
+    private final PeerTxnLimits peerTxnLimits;
+    private final Supplier<LinkId> linkIds;
+    private final LearnerRole role;
+    private final ServerId leader;
+    private final Consumer<Sentence> onTimeout;
+    private final LeaderSuspicion suspicion;
+    private final Redials redials = new Redials();
+    private LinkId link;
+    private boolean upToDate;
+    private long deadlineNanos;
+    private long contactByNanos;
+
+    /// @param contactByNanos LEADERINFO must arrive by this time
+    /// @param onTimeout called with the reason when the learner should stop following
+    public LeaderLink(ServerContext context, LearnerRole role, long contactByNanos, Consumer<Sentence> onTimeout) {
+        settings = context.settings();
+        clock = context.clock();
+        outbox = context.outbox();
+        election = context.election();
+        peerTxnLimits = context.peerTxnLimits();
+        linkIds = context::nextOutgoingLink;
+        this.role = role;
+        leader = role.master();
+        this.contactByNanos = contactByNanos;
+        this.onTimeout = onTimeout;
+        suspicion = new LeaderSuspicion(context, leader);
+        link = linkIds.get();
+    }
+
+    /// Whether an event with this id belongs to the link, and not to an earlier one or to an observer.
+    public boolean hasId(LinkId other) {
+        return link.equals(other);
+    }
+
+    public void dial() {
+        redials.markDialed();
+        int connectTicks = settings.peers().connectTicks();
+        int limitTicks = connectTicks == 0 ? settings.initLimitTicks() : connectTicks;
+        resetTimeout(limitTicks);
+        outbox.emit(role.connect(link, (long) limitTicks * settings.tickMillis()));
+    }
+
+    /// The link was closed before the leader's first packet. Returns whether another attempt follows.
+    public boolean tryRedial() {
+        if (redials.isExhausted()) {
+            return false;
+        }
+        link = linkIds.get();
+        redials.schedule(clock.nowNanos());
+        return true;
+    }
+
+    // ---- timeouts
+
+    /// The link is established, or bytes have moved on it. The timeout limits inactivity, not the duration of a
+    /// transfer.
+    public void onActivity() {
+        resetTimeout(upToDate ? settings.syncLimitTicks() : settings.initLimitTicks());
+        suspicion.onPacket();
+    }
+
+    public void onLeaderInfo(PeerMessage.@Nullable Failover failover) {
+        contactByNanos = Long.MAX_VALUE;
+        if (failover != null) {
+            suspicion.setLeaderTimeout(failover.timeoutMillis());
+        }
+    }
+
+    public void onUpToDate() {
+        upToDate = true;
+        resetTimeout(settings.syncLimitTicks());
+        suspicion.onUpToDate();
+    }
+
+    private void resetTimeout(int ticks) {
+        deadlineNanos = clock.nowNanos() + clock.ticksNanos(ticks);
+    }
+
+    public void onTick() {
+        if (clock.nowNanos() >= Math.min(deadlineNanos, contactByNanos)) {
+            onTimeout.accept(Sentence.of("leader %s has timed out", leader));
+        } else if (clock.nowNanos() >= redials.dueAtNanos()) {
+            dial();
+        } else if (clock.nowNanos() >= suspicion.wakeAtNanos()) {
+            suspicion.onTick();
+            leaveIfLeaderIsGone();
+        }
+    }
+
+    public void onNotification(ServerId from, ElectionNotification notification) {
+        suspicion.onNotification(from, notification);
+        leaveIfLeaderIsGone();
+    }
+
+    private void leaveIfLeaderIsGone() {
+        if (suspicion.isConfirmed()) {
+            // The election need not wait for its vote.
+            election.onPeerLost(leader, clock.nowNanos());
+            onTimeout.accept(Sentence.of("leader %s has sent nothing for %d ms", leader, suspicion.silentMillis()));
+        }
+    }
+
+    /// Whether the leader has missed its heartbeats.
+    public boolean isSilent() {
+        return suspicion.isSuspected();
+    }
+
+    public long wakeAtNanos() {
+        return Math.min(
+                Math.min(deadlineNanos, contactByNanos), Math.min(redials.dueAtNanos(), suspicion.wakeAtNanos()));
+    }
+
+    // ---- sending
+
+    /// ZooKeeper's leader closes the link if a packet exceeds its size limit. An oversized request is therefore
+    /// replaced by a malformed multi, the only request that every leader answers with the right error.
+    public void forward(PeerMessage.FromLearner message) {
+        int bytes = peerTxnLimits.bytesOf(leader);
+        if (message instanceof PeerMessage.Forward forward && !RequestSize.isWithin(bytes, forward.request())) {
+            outbox.emit(new Effect.TxnTooLarge(forward.session(), bytes, leader));
+            Request malformed = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
+            send(new PeerMessage.Forward(forward.session(), forward.cxid(), malformed, forward.identities()));
+        } else {
+            send(message);
+        }
+    }
+
+    public void send(PeerMessage.FromLearner message) {
+        outbox.emit(new Effect.SendToPeer(link, message));
+    }
+
+    public void close() {
+        outbox.emit(new Effect.CloseLink(link));
+    }
+}

@@ -247,7 +247,13 @@ final class Hold {
         rejoined = leader;
         List<Client> held = clients.all();
         for (Client client : held) {
-            if (!leader.logsSessionMoves() && !localSessions.contains(client.session())) {
+            if (localSessions.contains(client.session())) {
+                continue;
+            }
+            if (leader.logsSessionMoves()) {
+                // The last reports of activity may have been lost with the link.
+                leader.touch(client.session(), client.timeoutMillis());
+            } else {
                 leader.revalidate(client.session(), client.timeoutMillis());
             }
         }

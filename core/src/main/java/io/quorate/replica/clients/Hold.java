@@ -11,7 +11,6 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
-import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
@@ -49,9 +48,8 @@ final class Hold {
 
     private record Deadline(long nanos, ConnectionId connection) {}
 
-    private final Settings settings;
     private final History history;
-    private final Membership membership;
+
     private final LocalSessions localSessions;
     private final ReplicaClock clock;
     private final Outbox outbox;
@@ -62,6 +60,7 @@ final class Hold {
     private final long epoch;
 
     private final boolean hadExtensions;
+    private final boolean hadObserverMaster;
     private final long startedAtNanos;
     private final long handshakesUntilNanos;
     private final MissedTxns missed;
@@ -76,9 +75,9 @@ final class Hold {
 
     /// @param sessionsRenewedNanos when the leader last learned of the activity of this server's sessions
     Hold(ServerContext context, ConnectedClients clients, Replies replies, Upstream lost, long sessionsRenewedNanos) {
-        settings = context.settings();
+        Settings settings = context.settings();
         history = context.history();
-        membership = context.membership();
+
         localSessions = context.localSessions();
         clock = context.clock();
         outbox = context.outbox();
@@ -86,6 +85,7 @@ final class Hold {
         this.replies = replies;
         epoch = history.currentEpoch();
         hadExtensions = lost.supportsExtensions();
+        hadObserverMaster = lost.hasObserverMaster();
         startedAtNanos = clock.nowNanos();
         long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
         handshakesUntilNanos = startedAtNanos + Math.min(HANDSHAKE_NANOS, maxNanos);
@@ -234,8 +234,7 @@ final class Hold {
     /// A write may still be on its way through an observer master. ZooKeeper's leader may still read the former link,
     /// and does not check through which link a local session writes.
     private boolean canRejoin(Client client, Upstream leader) {
-        boolean usesMasters =
-                membership.isObserver() && settings.membership().observers().masters();
+        boolean usesMasters = hadObserverMaster || leader.hasObserverMaster();
         boolean writesLocally = localSessions.contains(client.session()) && client.hasWritesInFlight();
         return !usesMasters && (leader.logsSessionMoves() || !writesLocally);
     }

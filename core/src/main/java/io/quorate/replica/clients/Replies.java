@@ -129,7 +129,7 @@ final class Replies {
     /// @param before the state before the txn
     void onMissedCommit(Tree before, LoggedTxn txn, Applied applied) {
         Client client = clients.bySession(txn.header().session());
-        if (client != null) {
+        if (client != null && client.ownership() != Client.Ownership.MOVED) {
             earlierTree = before;
             completeSyncsBefore(client, txn.header().cxid());
         }
@@ -199,6 +199,10 @@ final class Replies {
         }
         if (result.error() == ErrorCode.SESSION_MOVED) {
             closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(client.session()));
+            return;
+        }
+        if (client.ownership() == Client.Ownership.MOVED && result.type() != OpCode.CLOSE_SESSION) {
+            // The newer connection has used the same xid.
             return;
         }
         client.queue().remove();

@@ -427,6 +427,13 @@ public final class RequestPipeline {
         }
     }
 
+    /// A txn at the end of the log has been applied for the election. It may never be committed.
+    public void onAppliedUncommitted(LoggedTxn txn, Applied applied) {
+        if (hold != null) {
+            hold.onApplied(txn, applied);
+        }
+    }
+
     /// The txns after `zxid` have been removed from the history.
     public void onTruncated(Zxid zxid) {
         if (hold != null) {

@@ -10,6 +10,11 @@ public interface Upstream {
     /// Whether the leader is another server.
     boolean isRemote();
 
+    /// Whether requests reach the leader through an observer master.
+    default boolean hasObserverMaster() {
+        return false;
+    }
+
     /// Whether there is a leader. If not, only {@link #revalidate} and {@link #touch} may be called.
     boolean acceptsWrites();
 

@@ -155,7 +155,7 @@ public final class Learner {
     }
 
     /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.
-    boolean takesPartInFailover() {
+    public boolean takesPartInFailover() {
         return supportsFailover && stage == Stage.ACTIVE;
     }
 

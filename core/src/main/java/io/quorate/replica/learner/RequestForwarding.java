@@ -35,6 +35,7 @@ public final class RequestForwarding implements Upstream {
 
     private boolean supportsExtensions;
     private boolean logsSessionMoves;
+    private boolean hasObserverMaster;
 
     public RequestForwarding(Consumer<PeerMessage.FromLearner> leader) {
         this.leader = leader;
@@ -48,6 +49,15 @@ public final class RequestForwarding implements Upstream {
     @Override
     public boolean supportsExtensions() {
         return supportsExtensions;
+    }
+
+    public void setHasObserverMaster(boolean has) {
+        hasObserverMaster = has;
+    }
+
+    @Override
+    public boolean hasObserverMaster() {
+        return hasObserverMaster;
     }
 
     public void setLogsSessionMoves(boolean logs) {

@@ -122,6 +122,7 @@ public final class Following implements Role {
         leader = role.master();
         link = new LeaderLink(context, role, contactByNanos, this::fail);
         forwarding = new RequestForwarding(link::forward);
+        forwarding.setHasObserverMaster(!role.knowsLeader());
         observers = new ObserverMaster(context, pipeline, forwarding);
         proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
         digests = new DigestCheck(history, outbox);

@@ -219,6 +219,10 @@ public final class Leading implements Role {
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.onPingReply(learner, touched);
             case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
             case PeerMessage.Forward forward -> broadcast.onForwardedRequest(learner, forward);
+            case PeerMessage.HandOverRequest ignored
+            when !learner.takesPartInFailover() ->
+                outbox.warn("Learner %s asked for a handover before it was synchronized; the packet is ignored"
+                        .formatted(learner.server()));
             case PeerMessage.HandOverRequest(ServerId wanted) -> {
                 String refusal = requestHandOver(wanted);
                 if (refusal != null) {
@@ -426,6 +430,10 @@ public final class Leading implements Role {
 
     // ---- restoring
 
+    public boolean mayRestore() {
+        return isBroadcasting() && !handOver.hasStarted();
+    }
+
     /// Replaces the whole state with an operator's snapshot. This server leads until the snapshot is durable, and
     /// then steps down. It has the highest zxid in the next election, after which the others receive the state.
     ///
@@ -465,7 +473,7 @@ public final class Leading implements Role {
             failure = phaseEndsAtNanos == contactByNanos
                     ? Sentence.of("no quorum of followers connected after the handover")
                     : Sentence.of("no quorum of followers synchronized within initLimit");
-        } else if (phase == Phase.BROADCAST && context.disk().isStalled()) {
+        } else if (mustLeaveForItsDisk()) {
             failure = Sentence.of("its disk does not complete writes");
         } else if (phase == Phase.BROADCAST) {
             onBroadcastTick();
@@ -474,12 +482,20 @@ public final class Leading implements Role {
         }
     }
 
+    /// A successor gives way to an election. An elected leader waits for its disk, because all disks may be slow.
+    private boolean mustLeaveForItsDisk() {
+        return phase == Phase.BROADCAST
+                ? context.disk().isStalled()
+                : contactByNanos != Long.MAX_VALUE && context.disk().isTooSlowToLead();
+    }
+
     private void onBroadcastTick() {
-        if (clock.nowNanos() >= heartbeats.dueAtNanos()) {
+        boolean isDue = clock.nowNanos() >= heartbeats.dueAtNanos();
+        if (isDue) {
             failure = heartbeats.beat();
-            if (failure == null) {
-                handOver.check(broadcast.isEpochEnding());
-            }
+        }
+        if (failure == null && (isDue || broadcast.isEpochEnding())) {
+            handOver.check(broadcast.isEpochEnding());
         }
         if (failure == null && !handOver.hasStarted()) {
             failure = broadcast.onTick();

@@ -171,7 +171,7 @@ public final class Looking implements Role {
         if (!history.isIdle() || clock.nowNanos() < notBeforeNanos) {
             return false;
         }
-        history.applyWholeLog(pipeline::onCommit);
+        history.applyWholeLog(pipeline::onAppliedUncommitted);
         Zxid last = history.lastLogged();
         if (last.epoch() > history.currentEpoch()) {
             history.saveEpochs(Math.max(last.epoch(), history.acceptedEpoch()), last.epoch());

@@ -188,7 +188,7 @@ public final class Replica {
 
     private void restore(Tree tree) {
         if (role instanceof Leading leading
-                && leading.isBroadcasting()
+                && leading.mayRestore()
                 && !membership.configurations().isChanging()) {
             restoredZxid = leading.restore(tree);
         } else {

@@ -7,7 +7,9 @@ import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Status;
 import io.quorate.simulation.checker.FaultyPeersChecker;
+import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.SessionEndCounter;
+import io.quorate.simulation.checker.SilenceChecker;
 import io.quorate.simulation.checker.StateChecker;
 import io.quorate.simulation.checker.ZabChecker;
 import io.quorate.simulation.client.ClientEnvironment;
@@ -70,7 +72,14 @@ public final class CheckedWorld {
         // The trace and the fingerprint come first, so that they record a step before a checker throws.
         listeners.add(trace, fingerprint);
         zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
-        listeners.add(setting.others().areFaulty() ? new FaultyPeersChecker(world.counters()) : zabChecker);
+        if (setting.others().areFaulty()) {
+            listeners.add(new FaultyPeersChecker(world.counters()));
+        } else {
+            listeners.add(
+                    new HandOverChecker(zabChecker, world.counters()),
+                    new SilenceChecker(zabChecker, setting, world.counters()),
+                    zabChecker);
+        }
         listeners.add(new SessionEndCounter(world.counters()));
         Reference reference = reference(world.config(), setting);
         if (reference.hasLocalSessions()) {

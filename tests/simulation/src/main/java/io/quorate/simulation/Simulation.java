@@ -102,6 +102,8 @@ public final class Simulation {
             case CUT_OFF_AT -> faults.cutOffAt(first, CrashPoint.of(action.number(1)));
             case POWER_ALL -> faults.powerOffAll();
             case FREEZE -> faults.freeze(first, action.argument(1));
+            case HAND_OVER -> faults.handOver(first, action.number(1));
+            case STOP -> faults.stop(first, action.argument(1));
             case CLOCK_JUMP -> faults.jumpClock(first, action.argument(1));
             case CLOCK_DRIFT -> faults.driftClock(first, action.argument(1));
             case CUT -> faults.cut(first, action.number(1));

@@ -19,6 +19,8 @@ final class LeaderLinkChecker {
     private boolean newLeaderSent;
     private boolean active;
     private int acksOfNewLeader;
+    private boolean supportsFailover;
+    private int handOverRequests;
 
     /// The last txn that was sent to the learner.
     private Zxid sent = Zxid.ZERO;
@@ -38,6 +40,11 @@ final class LeaderLinkChecker {
         return learner;
     }
 
+    /// Whether the learner has been sent UPTODATE.
+    boolean isActive() {
+        return active;
+    }
+
     /// The last zxid that the learner has confirmed, by acknowledging NEWLEADER or a proposal.
     Zxid lastConfirmed() {
         return acksOfNewLeader == 0 ? Zxid.ZERO : Zxid.max(kept, acknowledged);
@@ -46,6 +53,7 @@ final class LeaderLinkChecker {
     void onSent(PeerMessage.FromLeader message) {
         switch (message) {
             case PeerMessage.LeaderInfo info -> {
+                expect(supportsFailover || info.failover() == null, message);
                 leaderInfoSent = true;
                 epoch = info.newEpoch();
             }
@@ -58,6 +66,9 @@ final class LeaderLinkChecker {
             case PeerMessage.Proposal(LoggedTxn txn) -> sent = txn.zxid();
             case PeerMessage.Trunc(Zxid zxid) -> kept = zxid;
             case PeerMessage.Snap(Zxid zxid, var _) -> kept = zxid;
+            // ZooKeeper and earlier releases do not know these packets.
+            case PeerMessage.HandOver _, PeerMessage.InSync _ -> expect(supportsFailover && active, message);
+            case PeerMessage.HandOverRefused _ -> expect(handOverRequests-- > 0, message);
             case PeerMessage.Diff _,
                     PeerMessage.Commit _,
                     PeerMessage.CommitAndActivate _,
@@ -66,9 +77,6 @@ final class LeaderLinkChecker {
                     PeerMessage.LeaderPing _,
                     PeerMessage.Revalidated _,
                     PeerMessage.Synced _,
-                    PeerMessage.HandOver _,
-                    PeerMessage.HandOverRefused _,
-                    PeerMessage.InSync _,
                     PeerMessage.Unrecognized _ -> {
                 // Checked at the learner.
             }
@@ -80,6 +88,7 @@ final class LeaderLinkChecker {
             case PeerMessage.LearnerInfo info -> {
                 expect(learner == null, message);
                 learner = info.server();
+                supportsFailover = info.supportsFailover();
             }
             case PeerMessage.AckEpoch ack -> {
                 expect(leaderInfoSent && !epochAcknowledged, message);
@@ -87,10 +96,11 @@ final class LeaderLinkChecker {
                 epochAcknowledged = true;
             }
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(zxid, message);
-            case PeerMessage.HandOverRequest _,
-                    PeerMessage.LearnerPing _,
-                    PeerMessage.Revalidate _,
-                    PeerMessage.Forward _ -> expect(active, message);
+            case PeerMessage.HandOverRequest _ -> {
+                expect(active, message);
+                handOverRequests++;
+            }
+            case PeerMessage.LearnerPing _, PeerMessage.Revalidate _, PeerMessage.Forward _ -> expect(active, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }
     }

@@ -27,6 +27,8 @@ final class LearnerLinkChecker {
         ACTIVE
     }
 
+    private static final int MAX_REDIALS = 20;
+
     private final TrackedServer learner;
     private final LinkId link;
     private final ServerId leader;
@@ -36,6 +38,9 @@ final class LearnerLinkChecker {
     private long epoch = -1;
     private String mode = "";
     private int proposed;
+    private boolean leaderSupportsFailover;
+    private boolean lost;
+    private int redials;
 
     /// The history that the learner has received.
     private TxnHistory receivedHistory;
@@ -63,6 +68,27 @@ final class LearnerLinkChecker {
         return epoch;
     }
 
+    void onLost() {
+        lost = true;
+    }
+
+    /// A learner may dial again in the same role, a few times, if the link closed before the leader's first packet.
+    void replaces(LearnerLinkChecker former) {
+        redials = former.redials + 1;
+        if (!former.lost || former.stage != Stage.CONNECTED || !former.leader.equals(leader) || redials > MAX_REDIALS) {
+            throw new InvariantViolation(
+                    "I-MSG",
+                    "server %s dials %s again (%s times); its link to %s is %s at stage %s",
+                    learner,
+                    leader,
+                    redials,
+                    former.leader,
+                    former.lost ? "lost" : "open",
+                    former.stage);
+        }
+        counters.count("leader dialed again");
+    }
+
     // ---- receiving
 
     void onReceived(PeerMessage.FromLeader message) {
@@ -71,6 +97,7 @@ final class LearnerLinkChecker {
                 expect(stage == Stage.CONNECTED, message);
                 stage = Stage.LEADER_INFO_RECEIVED;
                 epoch = info.newEpoch();
+                leaderSupportsFailover = info.failover() != null;
             }
             case PeerMessage.Diff(Zxid upTo) -> {
                 TxnHistory leaders = proposals.require(upTo, "receives a DIFF to", learner);
@@ -102,7 +129,8 @@ final class LearnerLinkChecker {
             case PeerMessage.Synced _, PeerMessage.Revalidated _ -> expect(stage == Stage.ACTIVE, message);
             case PeerMessage.Inform(LoggedTxn txn) -> informed(txn, message);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId _) -> informed(txn, message);
-            case PeerMessage.HandOver _, PeerMessage.HandOverRefused _, PeerMessage.InSync _ -> expect(true, message);
+            case PeerMessage.HandOver _, PeerMessage.HandOverRefused _, PeerMessage.InSync _ ->
+                expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }
     }
@@ -144,7 +172,7 @@ final class LearnerLinkChecker {
         if (!legal) {
             throw new InvariantViolation(
                     "I-MSG",
-                    "server %s gets illegal %s from leader %s of epoch %s at stage %s; received: %s, committed: %s",
+                    "server %s exchanges illegal %s with leader %s of epoch %s at stage %s; received: %s, committed: %s",
                     learner,
                     message,
                     leader,
@@ -180,10 +208,10 @@ final class LearnerLinkChecker {
                     stage = Stage.NEW_LEADER_ACKNOWLEDGED;
                 }
             }
+            case PeerMessage.HandOverRequest _ -> expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
             case PeerMessage.LearnerPing _,
                     PeerMessage.Revalidate _,
                     PeerMessage.Forward _,
-                    PeerMessage.HandOverRequest _,
                     PeerMessage.Unrecognized _ -> {
                 // These messages make no claim about the disk.
             }

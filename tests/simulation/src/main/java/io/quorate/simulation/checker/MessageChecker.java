@@ -10,7 +10,10 @@ import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the messages between leaders and learners, and passes them on to the epoch and commit checks.
 final class MessageChecker {
@@ -35,6 +38,24 @@ final class MessageChecker {
         this.epochs = epochs;
         this.chain = chain;
         this.counters = counters;
+    }
+
+    /// The learner at the other end of an open link; null if it has not sent its id.
+    @Nullable
+    ServerId learnerOn(TrackedServer leader, LinkId link) {
+        LeaderLinkChecker linkChecker = leaderLinks.get(new LeaderLink(leader.id(), link));
+        return linkChecker == null ? null : linkChecker.learner();
+    }
+
+    boolean hasLink(TrackedServer leader, ServerId learner) {
+        return linksBetween(leader, learner).findAny().isPresent();
+    }
+
+    private Stream<LeaderLinkChecker> linksBetween(TrackedServer leader, ServerId learner) {
+        return leaderLinks.entrySet().stream()
+                .filter(entry -> entry.getKey().leader().equals(leader.id())
+                        && learner.equals(entry.getValue().learner()))
+                .map(Map.Entry::getValue);
     }
 
     // ---- received messages
@@ -64,7 +85,13 @@ final class MessageChecker {
                 }
             }
             case Event.TransferProgress(LinkId link) -> onTransferProgress(server, link);
-            case Event.LinkLost(LinkId link) -> leaderLinks.remove(new LeaderLink(server.id(), link));
+            case Event.LinkLost(LinkId link) -> {
+                leaderLinks.remove(new LeaderLink(server.id(), link));
+                LearnerLinkChecker linkChecker = server.linkChecker();
+                if (linkChecker != null && linkChecker.isOn(link)) {
+                    linkChecker.onLost();
+                }
+            }
             default -> {
                 // Not a peer event.
             }
@@ -87,7 +114,12 @@ final class MessageChecker {
     // ---- sent messages
 
     void onConnect(TrackedServer server, LinkId link, ServerId leader) {
-        server.linkChecker(new LearnerLinkChecker(server, link, leader, proposals, counters));
+        LearnerLinkChecker former = server.linkChecker();
+        LearnerLinkChecker next = new LearnerLinkChecker(server, link, leader, proposals, counters);
+        if (former != null) {
+            next.replaces(former);
+        }
+        server.linkChecker(next);
     }
 
     void dropped(TrackedServer server, LinkId link) {
@@ -147,15 +179,31 @@ final class MessageChecker {
             case PeerMessage.Diff(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Trunc(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Snap(Zxid zxid, var _) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
+            case PeerMessage.InSync(List<ServerId> voters) -> checkInSync(leader, voters);
             case PeerMessage.UpToDate _,
                     PeerMessage.LeaderPing _,
                     PeerMessage.Synced _,
                     PeerMessage.Revalidated _,
                     PeerMessage.HandOver _,
                     PeerMessage.HandOverRefused _,
-                    PeerMessage.InSync _,
                     PeerMessage.Unrecognized _ -> {
                 // These messages do not refer to the history.
+            }
+        }
+    }
+
+    /// Operators stop servers on the strength of this list, so it may name only voters that are synchronized.
+    private void checkInSync(TrackedServer leader, List<ServerId> voters) {
+        for (ServerId voter : voters) {
+            if (!voter.equals(leader.id())
+                    && !(leader.configFiles().current().isVoter(voter)
+                            && linksBetween(leader, voter).anyMatch(LeaderLinkChecker::isActive))) {
+                throw new InvariantViolation(
+                        "I-MSG",
+                        "leader %s reports %s as in sync, but %s is no synchronized voter",
+                        leader,
+                        voters,
+                        voter);
             }
         }
     }
@@ -229,10 +277,7 @@ final class MessageChecker {
     }
 
     private boolean hasAcknowledged(TrackedServer leader, ServerId learner, Zxid zxid) {
-        return leaderLinks.entrySet().stream()
-                .anyMatch(entry -> entry.getKey().leader().equals(leader.id())
-                        && learner.equals(entry.getValue().learner())
-                        && zxid.isAtMost(entry.getValue().lastConfirmed()));
+        return linksBetween(leader, learner).anyMatch(link -> zxid.isAtMost(link.lastConfirmed()));
     }
 
     private static void checkOwn(TrackedServer leader, TxnHistory txnHistory) {

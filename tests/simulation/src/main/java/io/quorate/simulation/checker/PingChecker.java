@@ -81,8 +81,9 @@ final class PingChecker implements SimulationListener {
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage message)) {
-                if (message instanceof PeerMessage.CommitAndActivate(var _, ServerId designated)
-                        && !designated.equals(server.id())) {
+                if (message instanceof PeerMessage.HandOver
+                        || (message instanceof PeerMessage.CommitAndActivate(var _, ServerId designated)
+                                && !designated.equals(server.id()))) {
                     // The server has handed over, and only waits for its learners to disconnect.
                     handedOver.add(server.id());
                 } else if (message instanceof PeerMessage.LeaderPing || message instanceof PeerMessage.UpToDate) {

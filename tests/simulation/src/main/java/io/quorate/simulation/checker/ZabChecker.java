@@ -354,6 +354,7 @@ public final class ZabChecker implements SimulationListener {
         }
         if (state == ServerState.LOOKING) {
             server.contact().reset();
+            server.linkChecker(null);
         }
     }
 
@@ -395,6 +396,10 @@ public final class ZabChecker implements SimulationListener {
                     server.applied(),
                     message);
         }
+    }
+
+    MessageChecker messages() {
+        return messages;
     }
 
     TrackedServer server(ServerId id) {

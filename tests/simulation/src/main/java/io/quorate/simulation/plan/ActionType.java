@@ -21,6 +21,10 @@ public enum ActionType {
     CUT_OFF_AT("cut-off-at", "server point"),
     POWER_ALL("power-all", ""),
     FREEZE("freeze", "server millis"),
+    /// Asks the server for a handover. With successor 0, the leader chooses one.
+    HAND_OVER("hand-over", "server successor"),
+    /// The server hands over if it leads, and its process ends after `millis`.
+    STOP("stop", "server millis"),
     CLOCK_JUMP("clock-jump", "server millis"),
     CLOCK_DRIFT("clock-drift", "server ppm"),
     CUT("cut", "from to"),

@@ -6,7 +6,7 @@ final class DiskFaults {
     private static final long BOOT_MILLIS = 1500;
 
     /// A slowdown factor with which no flush completes before the disk is repaired.
-    private static final int STALLED = 1_000_000;
+    static final int STALLED = 1_000_000;
 
     private DiskFaults() {}
 

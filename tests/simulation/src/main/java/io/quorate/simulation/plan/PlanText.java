@@ -66,6 +66,7 @@ public final class PlanText {
         settings.put("bytesPerSecond", setting.bytesPerSecond());
         settings.put("maxHoldMillis", (long) setting.failover().maxHoldMillis());
         settings.put("leaderTimeoutMillis", (long) setting.failover().leaderTimeoutMillis());
+        settings.put("proxies", setting.proxies() ? 1L : 0);
         return settings;
     }
 
@@ -121,6 +122,7 @@ public final class PlanText {
         settings.bytesPerSecond = take(keys, "bytesPerSecond");
         settings.failover =
                 new FailoverSettings((int) take(keys, "maxHoldMillis"), (int) take(keys, "leaderTimeoutMillis"));
+        settings.proxies = take(keys, "proxies") != 0;
         Plan plan = new Plan(
                 take(keys, "seed"), settings.build(), (int) take(keys, "clients"), take(keys, "calmAtMillis"), actions);
         if (!keys.isEmpty()) {

@@ -71,6 +71,15 @@ public final class StormGenerator {
             MembershipChanges::burst,
             MembershipChanges::partitionObservers);
 
+    private static final List<Fault> LEADER_CHANGES = List.of(
+            LeaderChanges::handOver,
+            LeaderChanges::handOver,
+            LeaderChanges::stop,
+            LeaderChanges::crashDuringHandOver,
+            LeaderChanges::crashDuringHandOver,
+            LeaderChanges::slowLeaderDisk,
+            LeaderChanges::freezeLeader);
+
     /// The typical size of the state when clients write large znodes.
     private static final long LARGE_STATE_BYTES = 160_000;
 
@@ -89,6 +98,7 @@ public final class StormGenerator {
         settings.watchHistoryBytes = pick(streams.stream("watches"), 300, 5000, 1 << 20);
         settings.readOnlyMode = streams.stream("read-only").nextInt(3) == 0;
         settings.failover = failover(streams.stream("failover"), settings.tickMillis);
+        settings.proxies = streams.stream("proxies").nextInt(4) == 0;
         if (options.zookeepers() > 0) {
             // Mixed ensembles have no reconfiguration, extension operations or local sessions.
             settings.others = zooKeepers(streams.stream("others"), servers, options);
@@ -208,6 +218,9 @@ public final class StormGenerator {
             chosen.get(random.nextInt(chosen.size())).addTo(builder, random.nextLong(builder.millis()));
         }
         operations(builder, options.busy());
+        for (int i = random.nextBoolean() ? 0 : random.nextInt(10); i > 0; i--) {
+            LEADER_CHANGES.get(random.nextInt(LEADER_CHANGES.size())).addTo(builder, random.nextLong(builder.millis()));
+        }
     }
 
     /// Schedules client operations at random times, some of them in bursts.

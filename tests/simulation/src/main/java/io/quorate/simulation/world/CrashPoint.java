@@ -33,11 +33,17 @@ public enum CrashPoint {
 
     // Reached only during a reconfiguration.
     COMMIT_AND_ACTIVATE(PeerMessage.CommitAndActivate.class),
-    CONFIGURATIONS_REQUESTED(Effect.SaveConfigurations.class);
+    CONFIGURATIONS_REQUESTED(Effect.SaveConfigurations.class),
+
+    // Reached only between Quorate's servers, and mostly on request.
+    HAND_OVER(PeerMessage.HandOver.class),
+    HAND_OVER_REQUEST(PeerMessage.HandOverRequest.class),
+    HAND_OVER_REFUSED(PeerMessage.HandOverRefused.class),
+    IN_SYNC(PeerMessage.InSync.class);
 
     private static final CrashPoint[] BY_NUMBER = values();
 
-    /// The number of points that are reached without a reconfiguration. They come first.
+    /// The number of points that every ensemble reaches. They come first.
     public static final int COUNT = List.of(BY_NUMBER).indexOf(COMMIT_AND_ACTIVATE);
 
     private final Class<?> kind;

@@ -23,6 +23,7 @@ import io.quorate.storage.directory.StorageSettings;
 /// @param membership observers, spare machines, and whether the membership can change
 /// @param bytesPerSecond the bandwidth between two servers; 0 for no limit
 /// @param failover whether servers hold clients and detect silence
+/// @param proxies whether a learner's connection is accepted before it is known whether the leader listens
 public record EnsembleSettings(
         int servers,
         int tickMillis,
@@ -40,7 +41,8 @@ public record EnsembleSettings(
         ZooKeeperPeers others,
         Membership membership,
         long bytesPerSecond,
-        FailoverSettings failover) {
+        FailoverSettings failover,
+        boolean proxies) {
 
     /// The number of voters, observers and spare machines.
     public int machines() {
@@ -91,6 +93,7 @@ public record EnsembleSettings(
         public Membership membership = Membership.FIXED;
         public long bytesPerSecond;
         public FailoverSettings failover = FailoverSettings.OFF;
+        public boolean proxies;
 
         public EnsembleSettings build() {
             return new EnsembleSettings(
@@ -111,7 +114,8 @@ public record EnsembleSettings(
                     others,
                     membership,
                     bytesPerSecond,
-                    failover);
+                    failover,
+                    proxies);
         }
     }
 }

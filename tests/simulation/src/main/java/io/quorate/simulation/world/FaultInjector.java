@@ -1,6 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.replica.Event;
 import io.quorate.simulation.world.LinkEnd.SnapshotBreak;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 public final class FaultInjector {
     private final World world;
     private final CrashInterceptor crashes;
+    private boolean faultsHaveEnded;
 
     /// Installs itself as the world's interceptor.
     public FaultInjector(World world) {
@@ -245,6 +247,30 @@ public final class FaultInjector {
         machine(server).start();
     }
 
+    /// Asks a server for a handover. ZooKeeper has no such request.
+    ///
+    /// @param successor 0 lets the leader choose
+    public void handOver(int server, int successor) {
+        ServerProcess process = machine(server).process();
+        if (process != null && !machine(server).isForeign()) {
+            world.count("operator: handover requested");
+            process.post(new Event.HandOverRequested(successor == 0 ? null : new ServerId(successor)));
+        }
+    }
+
+    /// Lets the server hand over, and ends its process after `millis`.
+    public void stop(int server, long millis) {
+        Machine machine = machine(server);
+        ServerProcess process = machine.process();
+        handOver(server, 0);
+        world.scheduler().after(TimeUnit.MILLISECONDS.toNanos(millis), () -> {
+            if (process != null && !process.isStopped() && !faultsHaveEnded) {
+                world.count("fault: stop");
+                machine.kill("stopped");
+            }
+        });
+    }
+
     public void purge(int server, int retainedSnapshots) {
         ServerProcess process = machine(server).process();
         if (process != null) {
@@ -254,6 +280,7 @@ public final class FaultInjector {
 
     /// Ends all network, disk and clock faults, resumes paused servers and starts stopped ones.
     public void endAllFaults() {
+        faultsHaveEnded = true;
         heal();
         crashes.disarm();
         world.links().breakSnapshots();

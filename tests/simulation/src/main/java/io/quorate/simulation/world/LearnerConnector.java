@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Connects learners to their leader. A learner retries until its timeout, because the leader may finish its
-/// election later than the learner.
+/// election later than the learner. Behind a proxy, there is only one attempt: it succeeds, and the link then closes.
 final class LearnerConnector {
     private static final long RETRY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long PROXY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Attempt(ServerProcess learner, LinkId link) {}
 
@@ -74,10 +76,22 @@ final class LearnerConnector {
                     && process.listensAt(member)
                     && process.connections().accepts(request.observes())) {
                 connect(learner, request.link(), process);
+            } else if (world.setting().proxies()) {
+                acceptAndClose(learner, request.link(), reachable ? path.delayNanos(0) : PROXY_TIMEOUT_NANOS);
             } else if (world.scheduler().nowNanos() < request.untilNanos()) {
                 world.scheduler().after(RETRY_INTERVAL_NANOS, () -> attempt(learner, request, member));
             } else {
                 learner.post(new Event.LinkLost(request.link()));
+            }
+        });
+    }
+
+    private void acceptAndClose(ServerProcess learner, LinkId link, long afterNanos) {
+        world.count("connection accepted only by a proxy");
+        learner.post(new Event.LeaderConnected(link));
+        world.scheduler().after(afterNanos, () -> {
+            if (!cancelled.remove(new Attempt(learner, link))) {
+                learner.post(new Event.LinkLost(link));
             }
         });
     }

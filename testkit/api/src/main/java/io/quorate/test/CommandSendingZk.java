@@ -109,6 +109,11 @@ final class CommandSendingZk implements Zk {
     }
 
     @Override
+    public void stop(int server) {
+        send("stop " + server);
+    }
+
+    @Override
     public void restart(int server) {
         send("restart " + server);
     }

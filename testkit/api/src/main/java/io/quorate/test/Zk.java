@@ -86,7 +86,13 @@ public interface Zk extends AutoCloseable {
     /// Crashes a server. Returns when the remaining servers accept clients, if they form a quorum.
     void kill(int server);
 
-    /// Restarts a running or killed server with the same data and port.
+    /// Shuts down a server cleanly. With {@link ZkBuilder#keepConnections}, a leader hands over first, and the server
+    /// answers the requests that it has read. Otherwise this is the same as {@link #kill}.
+    default void stop(int server) {
+        kill(server);
+    }
+
+    /// Starts a server again with the same data and port. If it is running, it is killed first.
     void restart(int server);
 
     /// Restarts all servers at once.

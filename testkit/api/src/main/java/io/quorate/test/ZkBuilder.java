@@ -45,6 +45,13 @@ public final class ZkBuilder {
         return this;
     }
 
+    /// Keeps clients connected when the leader changes, as Quorate's servers do in production. By default, every
+    /// election disconnects all clients, as in ZooKeeper. Setting `maxClientHoldMillis` has the same effect.
+    public ZkBuilder keepConnections() {
+        options.add("--keep-connections");
+        return this;
+    }
+
     /// Assigns the ports, but does not start the servers until {@link Zk#restart()} is called.
     public ZkBuilder stopped() {
         options.add("--stopped");

@@ -20,6 +20,9 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
         for (String line : annotation.settings()) {
             builder.add("--set", line);
         }
+        if (annotation.keepConnections()) {
+            builder.keepConnections();
+        }
         return (annotation.seed() == 0 ? builder : builder.seed(annotation.seed())).start();
     }
 

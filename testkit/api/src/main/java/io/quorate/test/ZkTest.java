@@ -29,4 +29,8 @@ public @interface ZkTest {
 
     /// Settings in `zoo.cfg` syntax, such as `"tickTime=500"`.
     String[] settings() default {};
+
+    /// Whether clients stay connected when the leader changes, as with Quorate's servers in production. By default,
+    /// every election disconnects all clients, as in ZooKeeper.
+    boolean keepConnections() default false;
 }

@@ -3,7 +3,6 @@ package io.quorate.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,14 +52,14 @@ final class FaultsTest {
             zk.freeze();
             zk.slowDisk(Duration.ofSeconds(3));
             var first = writer.createAsync("/first", CreateMode.PERSISTENT);
-            awaitInFlight(zk, 1);
+            StockClient.awaitInFlight(zk.connectString(), 1);
             zk.advance(Duration.ofMillis(2999));
             assertThat(reader.exists("/first")).isFalse();
             zk.advance(Duration.ofMillis(1));
             assertThat(first.get()).isEqualTo("/first");
 
             var second = writer.createAsync("/second", CreateMode.PERSISTENT);
-            awaitInFlight(zk, 1);
+            StockClient.awaitInFlight(zk.connectString(), 1);
             zk.restart();
             zk.heal();
             assertThat(second.get()).isNull();
@@ -91,7 +90,7 @@ final class FaultsTest {
                 writes.add(b.createAsync("/b" + i, CreateMode.PERSISTENT_SEQUENTIAL));
                 writes.add(c.createAsync("/c" + i, CreateMode.PERSISTENT_SEQUENTIAL));
             }
-            awaitInFlight(zk, writes.size());
+            StockClient.awaitInFlight(zk.connectString(), writes.size());
             zk.advance(Duration.ofSeconds(1));
             zk.heal();
             return writes.stream()
@@ -116,12 +115,6 @@ final class FaultsTest {
                 replies++;
             }
             return replies;
-        }
-    }
-
-    private static void awaitInFlight(Zk zk, int requests) throws IOException {
-        while (!StockClient.fourLetterWord(zk.connectString(), "srvr").contains("Outstanding: " + requests + "\n")) {
-            Thread.onSpinWait();
         }
     }
 }

@@ -49,6 +49,12 @@ final class StockClient implements AutoCloseable {
         }
     }
 
+    static void awaitInFlight(String address, int requests) throws IOException {
+        while (!fourLetterWord(address, "srvr").contains("Outstanding: " + requests + "\n")) {
+            Thread.onSpinWait();
+        }
+    }
+
     static int port(String address) {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1));
     }
@@ -77,7 +83,7 @@ final class StockClient implements AutoCloseable {
         return event;
     }
 
-    private WatchedEvent next() throws InterruptedException {
+    WatchedEvent next() throws InterruptedException {
         WatchedEvent event = events.poll(30, TimeUnit.SECONDS);
         assertThat(event).as("an event within 30 s").isNotNull();
         return event;

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An ensemble that accepts clients after {@link #start}. Servers are numbered in the order of their specs. The
 /// settings of all specs are merged and apply to every server.
+///
+/// An election disconnects all clients, as in ZooKeeper, unless the custom property `maxClientHoldMillis` is set.
 public class TestingCluster implements Closeable {
     /// Curator's default tick time, which is also its minimum session timeout.
     private static final int TICK_MILLIS = 1000;

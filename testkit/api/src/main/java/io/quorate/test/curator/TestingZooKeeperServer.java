@@ -55,16 +55,19 @@ public class TestingZooKeeperServer implements Closeable {
         }
     }
 
-    /// Stops the server and keeps its data.
-    public void stop() throws IOException {
-        kill();
+    /// Stops the server and keeps its data. If `maxClientHoldMillis` is set, a leader hands over first.
+    public synchronized void stop() throws IOException {
+        if (!closed) {
+            zk.stop(number);
+            running = false;
+        }
     }
 
     /// Stops the server permanently. Deletes its directory if {@link InstanceSpec#deleteDataDirectoryOnClose}
     /// is true.
     @Override
     public synchronized void close() throws IOException {
-        kill();
+        stop();
         markClosed();
     }
 

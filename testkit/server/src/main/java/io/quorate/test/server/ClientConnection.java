@@ -42,6 +42,9 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     /// At this limit, the connection stops reading from the socket.
     private static final int MAX_OUTSTANDING = 1000;
 
+    /// While the server holds its clients, the connection stops reading after this many bytes without a reply.
+    private static final long MAX_HELD_BYTES = 8 << 20;
+
     /// The connection is closed if the client leaves more bytes than this unread.
     private static final long MAX_UNREAD_BYTES = 64 << 20;
 
@@ -62,6 +65,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     private int timeoutMillis;
     private boolean writeScheduled;
     private int outstanding;
+    private long bytesSinceReply;
     private long received;
     private long sent;
 
@@ -110,6 +114,11 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     /// Whether the connection has an established session.
     boolean isOpen() {
         return phase == Phase.OPEN;
+    }
+
+    /// Whether all requests are answered, and the replies are passed to the socket.
+    boolean isIdle() {
+        return (outstanding == 0 || phase == Phase.CLOSING) && replies.isEmpty() && !writeScheduled;
     }
 
     Connections.Row row() {
@@ -201,7 +210,8 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     private boolean canAcceptRequests() {
         return (phase == Phase.AWAITING_REQUEST || phase == Phase.OPEN)
                 && socket.unwrittenBytes() == 0
-                && outstanding < MAX_OUTSTANDING;
+                && outstanding < MAX_OUTSTANDING
+                && (bytesSinceReply < MAX_HELD_BYTES || !server.isHolding());
     }
 
     private void handleInput() {
@@ -218,7 +228,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
             return false;
         }
         int length = in.getInt(in.position());
-        if (phase == Phase.AWAITING_REQUEST && isFourLetterWord(length)) {
+        if (phase == Phase.AWAITING_REQUEST && TestServerStats.isFourLetterWord(length)) {
             answerFourLetterWord();
             return false;
         }
@@ -235,17 +245,6 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
             handleInput(frame);
         } catch (MalformedException ignored) {
             drop();
-        }
-        return true;
-    }
-
-    /// Whether the bytes are four lowercase letters. As a frame length, they would exceed any limit.
-    private static boolean isFourLetterWord(int bytes) {
-        for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
-            int letter = (bytes >>> shift) & 0xff;
-            if (letter < 'a' || letter > 'z') {
-                return false;
-            }
         }
         return true;
     }
@@ -272,6 +271,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
         ClientCodec.RequestFrame decoded = ClientCodec.readRequest(frame);
         OpCode op = decoded.request().op();
         received++;
+        bytesSinceReply += frame.length;
         if (op == OpCode.PING) {
             // The number of pings depends on timing, so pings must not consume random numbers.
             ping(false);
@@ -324,6 +324,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
             if (reply.xid() == ClientCodec.PING_XID && Boolean.TRUE.equals(pings.poll())) {
                 return;
             }
+            bytesSinceReply = 0;
             boolean writeSucceeded = writes.remove(reply.xid()) && reply.error() == ErrorCode.OK;
             if (repliesToLose.remove(reply.xid()) || (writeSucceeded && faults.consumeWriteReplyLoss())) {
                 closeAfterReplies();

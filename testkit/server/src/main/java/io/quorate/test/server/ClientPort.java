@@ -1,8 +1,11 @@
 package io.quorate.test.server;
 
 import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
+import io.quorate.replica.Event;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.UnusableKeysException;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The client ports of one server, plaintext and TLS, and their connections.
 final class ClientPort {
+    /// An id that no real connection has.
+    private static final ConnectionId NO_CONNECTION = new ConnectionId(0);
+
     private final InProcessServer server;
     private final Timeline timeline;
     private final Faults faults;
@@ -99,10 +105,24 @@ final class ClientPort {
         return null;
     }
 
+    /// Whether all requests that were read are answered.
+    boolean isIdle() {
+        return connections.values().stream().allMatch(ClientConnection::isIdle);
+    }
+
+    /// Ends a session that has no connection. Only the server that owns a session can terminate it, so the session
+    /// is first resumed here.
+    void resumeAndTerminate(SessionId session, int timeoutMillis) {
+        var resumed = new ConnectRequest(0, Zxid.ZERO, timeoutMillis, session, session.password(), false, false);
+        server.post(new Event.ClientHandshake(NO_CONNECTION, resumed, ReservedPort.HOST));
+    }
+
     void send(ConnectionId id, ServerMessage message) {
         ClientConnection connection = connections.get(id);
         if (connection != null) {
             connection.send(message);
+        } else if (id.equals(NO_CONNECTION) && message instanceof ServerMessage.Handshake(var resumed)) {
+            server.post(new Event.SessionTerminated(resumed.session()));
         }
     }
 

@@ -25,6 +25,7 @@ public final class Commands implements UnaryOperator<String>, Closeable {
               heal                       remove all faults above, and unfreeze the clock
               leader                     return the number of the leader, or 0
               kill SERVER                crash a server
+              stop SERVER                shut down a server; with --keep-connections, a leader hands over first
               restart [SERVER]           restart one server or all, with the same data and ports
               reset                      remove all znodes, sessions and faults
               advance TIME               advance the servers' clock without waiting
@@ -94,6 +95,7 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "cut" -> ensemble.cut();
             case "heal" -> ensemble.heal();
             case "kill _" -> ensemble.kill(Arguments.server(argument));
+            case "stop _" -> ensemble.stop(Arguments.server(argument));
             case "restart _" -> ensemble.restart(Arguments.server(argument));
             case "restart" -> ensemble.restart();
             case "reset" -> ensemble.reset();

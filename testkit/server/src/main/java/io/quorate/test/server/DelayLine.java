@@ -28,6 +28,10 @@ final class DelayLine {
         }
     }
 
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     /// Runs all waiting tasks immediately.
     void flush() {
         runUntil(Long.MAX_VALUE);

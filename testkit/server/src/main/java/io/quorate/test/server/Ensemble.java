@@ -3,8 +3,6 @@ package io.quorate.test.server;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.client.ConnectRequest;
-import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import java.io.IOException;
 import java.nio.channels.Selector;
@@ -27,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class Ensemble implements AutoCloseable {
     /// How long the ensemble may take to settle. This is virtual time, so the caller does not wait that long.
     private static final long SETTLE_TIMEOUT_NANOS = Duration.ofMinutes(10).toNanos();
-
-    /// An id that no real connection has.
-    private static final ConnectionId NO_CONNECTION = new ConnectionId(0);
 
     private final Timeline timeline = new Timeline(System.currentTimeMillis());
     private final PeerNetwork peers = new PeerNetwork(timeline);
@@ -118,17 +113,17 @@ final class Ensemble implements AutoCloseable {
         }
         Integer timeoutMillis = leader.replica().tree().sessions().get(session);
         InProcessServer connected = serverOf(session);
-        if (connected == null) {
-            if (timeoutMillis == null) {
-                throw new IllegalArgumentException("there is no session " + session);
+        if (connected != null && !connected.isHolding()) {
+            connected.post(new Event.SessionTerminated(session));
+        } else if (timeoutMillis != null) {
+            if (connected != null) {
+                // That server cannot reach the leader, so it would not learn of the expiry.
+                drop(session);
             }
-            connected = leader;
-            // Only the server that owns a session can terminate it, so first resume the session on the leader.
-            byte[] password = session.password();
-            ConnectRequest resumed = new ConnectRequest(0, Zxid.ZERO, timeoutMillis, session, password, false, false);
-            connected.post(new Event.ClientHandshake(NO_CONNECTION, resumed, ReservedPort.HOST));
+            leader.clients().resumeAndTerminate(session, timeoutMillis);
+        } else {
+            throw new IllegalArgumentException("there is no session " + session);
         }
-        connected.post(new Event.SessionTerminated(session));
         awaitThat("session " + session + " to expire", () -> !isKnown(session) && serverOf(session) == null);
     }
 
@@ -152,12 +147,15 @@ final class Ensemble implements AutoCloseable {
 
     /// Closes the connection of a session. The session stays alive, so the client can reconnect.
     void drop(long session) {
-        SessionId sessionId = new SessionId(session);
-        thread.run(() -> servers.stream()
-                .flatMap(server -> Stream.ofNullable(server.clients().connection(sessionId)))
+        thread.run(() -> drop(new SessionId(session)));
+    }
+
+    private void drop(SessionId session) {
+        servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.clients().connection(session)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + sessionId))
-                .drop());
+                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + session))
+                .drop();
     }
 
     // ---- faults
@@ -214,6 +212,15 @@ final class Ensemble implements AutoCloseable {
         InProcessServer killed = server(server);
         thread.run(() -> {
             killed.kill();
+            awaitSettled();
+        });
+    }
+
+    /// Shuts down a server cleanly. Returns when the ensemble has settled.
+    void stop(int server) {
+        InProcessServer stopped = server(server);
+        thread.run(() -> {
+            stopped.stop();
             awaitSettled();
         });
     }

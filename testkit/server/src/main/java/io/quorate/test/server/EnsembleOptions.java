@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 /// @param settings `zoo.cfg` keys and values
 /// @param ports one client port per server; 0 selects a free port
 /// @param directories one data directory per server; empty to keep the data in memory
+/// @param keepsConnections whether the servers hold their clients during a change of leader, as real ones do
 /// @param stopped whether the servers stay down until the `restart` command
 record EnsembleOptions(
         int servers,
@@ -24,6 +25,7 @@ record EnsembleOptions(
         Map<String, String> settings,
         List<Integer> ports,
         List<Path> directories,
+        boolean keepsConnections,
         boolean stopped) {
     static final String HELP = """
               --servers N        the number of servers, 1 to 7 (default: 1)
@@ -32,6 +34,7 @@ record EnsembleOptions(
               --seed N           repeat the random faults of an earlier run
               --port N           the client port, once per server (default: free ports)
               --data DIR         the data directory, once per server (default: data is kept in memory)
+              --keep-connections keep clients connected when the leader changes (default: disconnect, as ZooKeeper)
               --stopped          do not start the servers until the restart command
             """;
 
@@ -46,6 +49,7 @@ record EnsembleOptions(
     static EnsembleOptions parse(List<String> arguments) {
         long servers = 1;
         long seed = ThreadLocalRandom.current().nextLong();
+        boolean keepsConnections = false;
         boolean stopped = false;
         var settings = new TreeMap<String, String>();
         var ports = new ArrayList<Integer>();
@@ -60,6 +64,7 @@ record EnsembleOptions(
                 case "--config" -> read(Path.of(value.get())).forEach(settings::putIfAbsent);
                 case "--port" -> ports.add(port(Arguments.number(value.get())));
                 case "--data" -> directories.add(Path.of(value.get()).toAbsolutePath());
+                case "--keep-connections" -> keepsConnections = true;
                 case "--stopped" -> stopped = true;
                 default -> throw new IllegalArgumentException("unknown option " + option[0] + "; see --help");
             }
@@ -72,7 +77,13 @@ record EnsembleOptions(
         checkOnePerServer("ports", ports, size);
         checkOnePerServer("directories", directories, size);
         return new EnsembleOptions(
-                size, seed, settings, ports.isEmpty() ? Collections.nCopies(size, 0) : ports, directories, stopped);
+                size,
+                seed,
+                settings,
+                ports.isEmpty() ? Collections.nCopies(size, 0) : ports,
+                directories,
+                keepsConnections,
+                stopped);
     }
 
     private static String next(String option, Iterator<String> rest) {

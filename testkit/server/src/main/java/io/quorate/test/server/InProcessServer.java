@@ -7,7 +7,6 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
-import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.ReplicaSettings;
@@ -31,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class InProcessServer {
     /// The minimum delay of a wake-up, so that the clock advances even if the replica asks for an immediate one.
     private static final long MIN_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /// How long a server that stops waits for the replies to its requests in flight.
+    private static final long MAX_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ServerId id;
     private final long seed;
@@ -111,6 +113,11 @@ final class InProcessServer {
         return replica != null && replica.status().serving();
     }
 
+    /// Whether the server has lost its leader, and keeps its clients for the next one.
+    boolean isHolding() {
+        return replica != null && replica.status().holding();
+    }
+
     boolean isLeading() {
         return replica != null && replica.status().serving() && replica.status().state() == ServerState.LEADING;
     }
@@ -137,11 +144,7 @@ final class InProcessServer {
             throw new IllegalStateException("server " + id + " cannot start: " + e.getMessage(), e);
         }
         startMillis = Math.max(timeline.wallMillis(), startMillis + 1);
-        Replica started = new Replica(
-                ReplicaSettings.of(config(), seed).with(FailoverSettings.OFF),
-                configurations(),
-                recovered,
-                startMillis);
+        Replica started = new Replica(ReplicaSettings.of(config(), seed), configurations(), recovered, startMillis);
         replica = started;
         started.start(now(), effects);
         execute(effects.drain());
@@ -152,6 +155,20 @@ final class InProcessServer {
     private void logIn(ServerConfig.@Nullable ClientSasl settings) throws LoginFailure {
         login = settings == null ? null : Login.of(settings.section(), settings.renewal(), sentence -> {});
         sasl = new SaslExchanges(login, settings, this::post, Runnable::run);
+    }
+
+    /// Shuts down like a real server: a leader hands over, and the requests that were read are answered. A server that
+    /// does not hold clients behaves like ZooKeeper, which does neither.
+    void stop() {
+        if (config().failover().holdsClients()) {
+            if (isLeading()) {
+                post(new Event.HandOverRequested(null));
+            }
+            timeline.advance(0);
+            timeline.skipUntil(() -> !isHolding(), config().failover().handOverNanos());
+            timeline.skipUntil(() -> !isServing() || clients.isIdle(), MAX_DRAIN_NANOS);
+        }
+        kill();
     }
 
     /// Simulates a crash: writes that are still queued for a slow disk are lost.

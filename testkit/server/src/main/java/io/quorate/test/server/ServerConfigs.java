@@ -31,6 +31,11 @@ final class ServerConfigs {
             "snapCount", "10000",
             "snapSizeLimitInKb", "32768");
 
+    private static final String HOLD_KEY = "maxClientHoldMillis";
+
+    /// Tests check what applications do when an election disconnects them, so that is the default.
+    private static final Map<String, String> ZOOKEEPER_FAILOVER = Map.of(HOLD_KEY, "0", "leaderTimeoutMillis", "0");
+
     /// The configuration requires quorum and election ports, but they are never opened.
     private static final int QUORUM_PORTS_FROM = 2887;
 
@@ -43,11 +48,10 @@ final class ServerConfigs {
         var entries = new HashMap<>(options.settings());
         entries.keySet().removeIf(DEPLOYMENT_KEYS.asMatchPredicate());
         Properties system = System.getProperties();
-        DEFAULTS.forEach((key, value) -> {
-            if (!system.containsKey("zookeeper." + key) && !system.containsKey(key)) {
-                entries.putIfAbsent(key, value);
-            }
-        });
+        addDefaults(DEFAULTS, entries, system);
+        if (!options.keepsConnections() && !isSet(HOLD_KEY, entries, system)) {
+            addDefaults(ZOOKEEPER_FAILOVER, entries, system);
+        }
         // A required key; this directory is never opened.
         entries.put("dataDir", "./");
         // Never synchronize a learner from the log on disk: sending a snapshot costs nothing in memory.
@@ -69,6 +73,18 @@ final class ServerConfigs {
         } catch (InvalidConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    private static void addDefaults(Map<String, String> defaults, Map<String, String> entries, Properties system) {
+        defaults.forEach((key, value) -> {
+            if (!isSet(key, entries, system)) {
+                entries.put(key, value);
+            }
+        });
+    }
+
+    private static boolean isSet(String key, Map<String, String> entries, Properties system) {
+        return entries.containsKey(key) || system.containsKey("zookeeper." + key) || system.containsKey(key);
     }
 
     private static String line(InProcessServer member) {

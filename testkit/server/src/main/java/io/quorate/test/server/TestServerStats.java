@@ -36,6 +36,17 @@ final class TestServerStats implements ServerStats {
         this.server = server;
     }
 
+    /// Whether the bytes are four lowercase letters. As a frame length, they would exceed any limit.
+    static boolean isFourLetterWord(int bytes) {
+        for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
+            int letter = (bytes >>> shift) & 0xff;
+            if (letter < 'a' || letter > 'z') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Returns the reply to a four-letter word, or null if the word is unknown.
     static @Nullable String answer(InProcessServer server, String word) {
         TestServerStats stats = new TestServerStats(server);

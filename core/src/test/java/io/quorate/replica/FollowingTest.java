@@ -190,15 +190,37 @@ final class FollowingTest {
         assertThat(sent()).hasExactlyElementsOfTypes(PeerMessage.LearnerPing.class);
     }
 
+    /// A proxy closes the link in the same way while the leader does not listen yet, so the follower first dials
+    /// again.
     @Test
-    void rejectedFollowerDelaysTheNextElection() {
+    void rejectedFollowerRedialsAndThenDelaysTheNextElection() {
         LinkId link = follow();
-        step(new Event.LeaderConnected(link));
-        effects.clear();
-        step(new Event.LinkLost(link));
-        assertThat(effects).noneMatch(Effect.SendNotification.class::isInstance);
-        step(new Event.Tick(follower.wakeAtNanos(), ensemble.nowMillis()));
+        long nowNanos = 1_000_000_000L;
+        List<Long> pausesMillis = new ArrayList<>();
+        while (true) {
+            step(new Event.LeaderConnected(link));
+            effects.clear();
+            step(new Event.LinkLost(link));
+            assertThat(effects).noneMatch(Effect.SendNotification.class::isInstance);
+            pausesMillis.add((follower.wakeAtNanos() - nowNanos) / 1_000_000);
+            nowNanos = follower.wakeAtNanos();
+            step(new Event.Tick(nowNanos, ensemble.nowMillis()));
+            if (!(effects.getLast() instanceof Effect.ConnectToLeader redial)) {
+                break;
+            }
+            assertThat(redial.link()).isNotEqualTo(link);
+            link = redial.link();
+        }
+
+        assertThat(pausesMillis).containsExactly(5L, 10L, 20L, 40L, 80L, 100L, 100L, 100L, 200L);
         assertThat(effects).anyMatch(Effect.SendNotification.class::isInstance);
+    }
+
+    @Test
+    void linkThatBreaksAfterLeaderInfoIsNotRedialed() {
+        step(new Event.LinkLost(acceptEpoch()));
+
+        assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
     /// The session may have moved to another server between the two revalidations.

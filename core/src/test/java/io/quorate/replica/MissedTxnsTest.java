@@ -29,7 +29,7 @@ class MissedTxnsTest {
     private void crashFollowerAndWrite(double logFactor) {
         ensemble.recentTxns = 2;
         ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(false, 10, 100, 1, logFactor));
-        ensemble.onSendLog = rounds::add;
+        ensemble.logs.onSend = rounds::add;
         ensemble.startServing();
         long leader = ensemble.leaderId();
         ensemble.connect(client, leader);
@@ -55,7 +55,7 @@ class MissedTxnsTest {
     @Test
     void getsConcurrentWritesInFurtherRounds() {
         crashFollowerAndWrite();
-        ensemble.logTransfersComplete =
+        ensemble.logs.transfersComplete =
                 () -> rounds.size() > 3 || client.acknowledged.size() >= 3 + MISSED + 5 * rounds.size();
         ensemble.start(away);
         client.createMany(15);
@@ -97,7 +97,7 @@ class MissedTxnsTest {
     @Test
     void getsASnapshotIfTheLogFilesTakeTooLong() {
         crashFollowerAndWrite();
-        ensemble.stuckLogSearches = true;
+        ensemble.logs.stuckSearches = true;
         restartAndCatchUp();
         assertThat(syncDescription()).isEqualTo("snap because the log files took too long to read");
     }
@@ -105,7 +105,7 @@ class MissedTxnsTest {
     @Test
     void getsASnapshotAfterALogTransferFails() {
         crashFollowerAndWrite();
-        ensemble.logsAreDamaged = true;
+        ensemble.logs.areDamaged = true;
         restartAndCatchUp();
         assertThat(rounds).hasSize(1);
         assertThat(syncDescription()).isEqualTo("snap");
@@ -123,7 +123,7 @@ class MissedTxnsTest {
     @Test
     void aBackupWaitsForTheLogFilesHoweverLongTheyTake() {
         crashFollowerAndWrite();
-        ensemble.stuckLogSearches = true;
+        ensemble.logs.stuckSearches = true;
         connectBackup();
         assertThat(ensemble.runUntil(
                         () -> ensemble.trace.stream()
@@ -136,7 +136,7 @@ class MissedTxnsTest {
     @Test
     void backupGetsASnapshotAfterALogTransferFails() {
         crashFollowerAndWrite();
-        ensemble.logsAreDamaged = true;
+        ensemble.logs.areDamaged = true;
         connectBackup();
         assertThat(ensemble.runUntil(() -> false, 1)).isFalse();
         connectBackup();

@@ -54,6 +54,8 @@ class PeerLimitsTest {
             ensemble.startAll();
             ensemble.await(() -> ensemble.status(2).state() == ServerState.LEADING, 20);
             ensemble.crash(1);
+            // The votes in flight are lost.
+            ensemble.run(10);
             ensemble.start(1);
             ensemble.awaitAllServing();
             assertThat(traceContains("voted for it, but is looking for a leader again"))

@@ -209,10 +209,10 @@ class ReconfigurationTest {
     @Test
     void unresponsiveFollowerDoesNotCountForTheNewQuorum() {
         ensemble.startServing();
-        ensemble.mute.add(1L);
+        ensemble.network.mute.add(1L);
         ensemble.run(2 * ensemble.settings(new ServerId(3)).tickMillis());
         assertThat(error(3, null, "2", null, -1)).isEqualTo(ErrorCode.NEW_CONFIG_NO_QUORUM);
-        ensemble.mute.clear();
+        ensemble.network.mute.clear();
         ensemble.run(2 * ensemble.settings(new ServerId(3)).tickMillis());
         assertThat(reconfig(3, null, "2")).contains("server.1=").doesNotContain("server.2=");
     }
@@ -420,9 +420,13 @@ class ReconfigurationTest {
         for (int seed = 1; seed <= 30; seed++) {
             ensemble = reconfigurable(3, seed);
             ensemble.startServing();
-            connected(3).send(change);
+            TestClient client = connected(3);
+            // Without acknowledgements, the change cannot be committed before the crash.
+            ensemble.network.mute.addAll(List.of(1L, 2L));
+            client.send(change);
             ensemble.await(() -> LongStream.rangeClosed(1, 3).allMatch(this::hasLoggedAChange), 10);
             LongStream.rangeClosed(1, 3).forEach(ensemble::crash);
+            ensemble.network.mute.clear();
             ensemble.startAll();
             settle(1, 2);
             create(1, "/later");

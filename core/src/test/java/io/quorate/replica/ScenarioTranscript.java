@@ -110,7 +110,9 @@ final class ScenarioTranscript {
             case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
                 peers.put(new LinkEnd(server.id, link), leader);
             case Effect.SendToPeer(LinkId link, PeerMessage message) -> {
-                boolean ping = message instanceof PeerMessage.LeaderPing || message instanceof PeerMessage.LearnerPing;
+                boolean ping = message instanceof PeerMessage.LeaderPing
+                        || message instanceof PeerMessage.LearnerPing
+                        || message instanceof PeerMessage.InSync;
                 printMessage(ping ? Kind.PINGS : Kind.PACKETS, server, peer(server, link), describe(message));
             }
             case Effect.SendSnapshot(LinkId link, var tree, var _) ->

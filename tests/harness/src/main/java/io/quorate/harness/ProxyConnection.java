@@ -50,7 +50,7 @@ final class ProxyConnection {
         this.proxy = proxy;
         this.selector = selector;
         interceptor = proxy.interceptors.get();
-        attemptsLeft = proxy.mirrorsTarget ? 1 : CONNECT_ATTEMPTS;
+        attemptsLeft = proxy.retriesTarget ? CONNECT_ATTEMPTS : 1;
         connectAtNanos = nowNanos;
         // The TCP handshake: the target can send after half a round trip, the client after a full one.
         client = new Side(Direction.TO_TARGET, accepted, nowNanos + 2 * proxy.delayNanos);

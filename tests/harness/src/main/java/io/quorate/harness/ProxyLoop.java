@@ -152,6 +152,7 @@ public final class ProxyLoop implements AutoCloseable {
         SocketChannel client = null;
         try {
             client = listener.accept();
+            proxy.acceptedCount += client == null ? 0 : 1;
             if (client != null && !proxy.rejecting) {
                 proxy.connections.add(new ProxyConnection(proxy, client, selector, System.nanoTime()));
                 return;

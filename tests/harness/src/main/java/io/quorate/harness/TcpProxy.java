@@ -58,6 +58,8 @@ public final class TcpProxy implements AutoCloseable {
     long bytesPerSecond;
     boolean smallBuffers;
     boolean rejecting;
+    boolean retriesTarget;
+    int acceptedCount;
 
     private TcpProxy(
             ProxyLoop loop,
@@ -70,6 +72,7 @@ public final class TcpProxy implements AutoCloseable {
         this.target = target;
         this.mirrorsTarget = mirrorsTarget;
         this.interceptors = interceptors;
+        retriesTarget = !mirrorsTarget;
     }
 
     /// Starts a proxy for `port` on a newly reserved port.
@@ -87,6 +90,13 @@ public final class TcpProxy implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start a proxy for port " + port, e);
         }
+    }
+
+    /// Starts a proxy on a port that the caller has reserved.
+    public static TcpProxy at(
+            ProxyLoop loop, InetSocketAddress address, InetSocketAddress target, Supplier<Interceptor> interceptors)
+            throws IOException {
+        return loop.add(new TcpProxy(loop, address, target, false, interceptors));
     }
 
     /// Starts a proxy that listens only while its target does. Clients then see "connection refused" as on a real
@@ -109,6 +119,18 @@ public final class TcpProxy implements AutoCloseable {
         synchronized (loop) {
             return receivedBytes.getOrDefault(direction, 0L);
         }
+    }
+
+    /// The number of connections so far, including those that were closed at once.
+    public int acceptedCount() {
+        synchronized (loop) {
+            return acceptedCount;
+        }
+    }
+
+    /// From now on, closes an accepted connection if the target refuses the first attempt, as a service mesh does.
+    public void disableRetries() {
+        loop.update(() -> retriesTarget = false);
     }
 
     /// Holds back all bytes in one direction until {@link #heal}, like a network that drops every packet: nothing is

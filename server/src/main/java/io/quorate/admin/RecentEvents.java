@@ -2,6 +2,7 @@ package io.quorate.admin;
 
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.replica.Effect;
 import io.quorate.replica.Status;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -62,6 +63,20 @@ public final class RecentEvents {
         add("election", sentence, fields(sentence));
     }
 
+    /// Records the end of a hold of this server's clients.
+    public void onHoldEnded(Effect.HoldEnded hold) {
+        add(
+                "hold",
+                Sentence.of(
+                        "The server held its clients for %d ms: %d connections continue, %d were closed.",
+                        hold.millis(), hold.kept(), hold.closed()),
+                new Fields()
+                        .with("millis", hold.millis())
+                        .with("kept", hold.kept())
+                        .with("closed", hold.closed())
+                        .with("resent_writes", hold.resentWrites()));
+    }
+
     /// Records a lost connection to another server. Servers that were never connected are ignored, as that is
     /// normal while an ensemble starts.
     public synchronized void onPeerLost(ServerId server) {
@@ -79,6 +94,11 @@ public final class RecentEvents {
         if (disconnected.remove(server)) {
             add("back", Sentence.of("Server %s is back.", server), new Fields().with("server", server.value()));
         }
+    }
+
+    /// Returns the servers that have sent a notification on an election connection that is still open.
+    public synchronized List<ServerId> connectedPeers() {
+        return known.stream().filter(server -> !disconnected.contains(server)).toList();
     }
 
     private synchronized void add(String kind, Sentence sentence, Fields values) {

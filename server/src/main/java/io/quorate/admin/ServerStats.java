@@ -72,6 +72,11 @@ public interface ServerStats {
     /// Whether the replica thread answers a query within a few seconds.
     boolean isResponsive();
 
+    /// Whether the shutdown has begun.
+    default boolean isStopping() {
+        return false;
+    }
+
     long snapshotBytes();
 
     /// Returns the free space of the log's file system.

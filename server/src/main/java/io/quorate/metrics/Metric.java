@@ -15,6 +15,13 @@ public enum Metric {
     DIFF_COUNT(Kind.COUNTER),
     SNAP_COUNT(Kind.COUNTER),
 
+    // ---- changes of leader; not in ZooKeeper
+    HANDOVER_COUNT(Kind.COUNTER),
+    CLIENT_HOLD_TIME(Kind.TIMES),
+    HELD_CONNECTIONS_KEPT(Kind.COUNTER),
+    HELD_CONNECTIONS_CLOSED(Kind.COUNTER),
+    HELD_WRITES_RESENT(Kind.COUNTER),
+
     // ---- proposals and commits
     PROPOSAL_COUNT(Kind.COUNTER),
     COMMIT_COUNT(Kind.COUNTER),

@@ -60,7 +60,8 @@ public final class Server implements AutoCloseable {
         return stats.status();
     }
 
-    /// Closes the ports, processes the pending events, flushes the log, and unlocks the directories.
+    /// Stops accepting clients, hands over if this server leads, and answers the requests that were read. Then
+    /// closes the connections, flushes the log, and unlocks the directories.
     @Override
     public void close() {
         shutdown.stop();

@@ -21,6 +21,7 @@ import io.quorate.runtime.disk.StorageThread;
 import io.quorate.runtime.disk.StorageWork;
 import io.quorate.runtime.disk.TimedRecovery;
 import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.runtime.failover.GracefulStop;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotEndpoints;
 import io.quorate.runtime.http.SnapshotRestorer;
@@ -108,8 +109,13 @@ final class ServerAssembly {
         ClientListener clients = clientPorts.open(loops, inbox);
         Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
-        ReplicaLogger replicaLogger =
-                new ReplicaLogger(System::nanoTime, measurements, audit, recentEvents, restorer::onRestored);
+        ReplicaLogger replicaLogger = new ReplicaLogger(
+                System::nanoTime,
+                measurements,
+                audit,
+                recentEvents,
+                restorer::onRestored,
+                stats.leaderChanges()::onRefused);
         EffectExecutor effects = new EffectExecutor(
                 clients,
                 clientPorts.binding(clients),
@@ -130,8 +136,19 @@ final class ServerAssembly {
             audit.serverStarted();
         }
         startLoop(loop, clients, peers);
-        // The admin server also stops early, so that a stopping server does not report itself as ready.
-        shutdown.add(web::stop);
+        GracefulStop graceful = new GracefulStop(
+                config.membership().self(),
+                stats::status,
+                recentEvents::connectedPeers,
+                stats.leaderChanges(),
+                clients);
+        shutdown.add(graceful::answerRequests);
+        // The console closes its sessions while requests are still read, unless it would wait for a leader.
+        shutdown.add(() -> {
+            if (!stats.status().holding()) {
+                web.stop();
+            }
+        });
         new Monitors(config, stats, shutdown).start(clients);
         watchFile(reload -> {
             stats.onReload(reload);
@@ -139,8 +156,10 @@ final class ServerAssembly {
             storage.setFlushWarningMillis(reload.config().storage().flushWarningMillis());
             purge(snapshots, reload.config().storage());
         });
-        // Shutdown begins here: no new client is accepted while the other parts stop.
+        shutdown.add(graceful::handOver);
         shutdown.add(clients::stopListening);
+        // Shutdown begins here, and runs upwards.
+        shutdown.add(stats::markStopping);
         return stats;
     }
 
@@ -276,10 +295,10 @@ final class ServerAssembly {
     }
 
     private void startLoop(ReplicaLoop loop, ClientListener clients, @Nullable Peers peers) {
-        // Close the peer connections before the client connections, which can take long. If this server leads,
-        // the others drop their clients and elect a leader. Clients from here should arrive after that, or they
-        // are dropped twice.
-        shutdown.add(clients::close);
+        // Close the peer connections before the client connections, which can take long. If this server could not
+        // hand over, the others elect a leader, and ZooKeeper's servers drop their clients. Clients from here should
+        // arrive after that, or they are dropped twice.
+        shutdown.add(clients::closeAfterReplies);
         if (peers != null) {
             shutdown.add(peers::stop);
         }

@@ -7,20 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.Loopback;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
-import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.TestConfigs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -176,7 +172,7 @@ final class ServerTest {
 
     @Test
     void threeServersElectALeaderAndFailOver() throws Exception {
-        List<Server> members = startEnsemble("");
+        List<Server> members = startEnsemble();
         assertThat(leaders(members)).hasSize(1);
         asClient(members.get(0).clientPort(), client -> {
             client.create("/a", bytes("1"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -199,44 +195,9 @@ final class ServerTest {
         });
     }
 
-    /// Closing this many connections takes at least 0.3 s. The other servers notice the lost leader sooner.
-    @Test
-    void stoppingLeaderClosesPeersBeforeClients() throws Exception {
-        List<Server> members = startEnsemble("maxClientCnxns=0\n");
-        Server leader = leaders(members).getFirst();
-        ServerId left = Objects.requireNonNull(leader.status().leader());
-        List<SocketChannel> clients = new ArrayList<>();
-        try {
-            for (int i = 0; i < 6001; i++) {
-                SocketChannel client = SocketChannel.open(Loopback.at(leader.clientPort()));
-                clients.add(client);
-                client.configureBlocking(false);
-            }
-            members.remove(leader);
-            Thread stop = Thread.ofPlatform().start(leader::close);
-            spinUntil(() -> members.stream()
-                    .noneMatch(server -> left.equals(server.status().leader())));
-            assertThat(clients).anyMatch(ServerTest::isConnected);
-            stop.join();
-            assertThat(clients).noneMatch(ServerTest::isConnected);
-        } finally {
-            for (SocketChannel client : clients) {
-                client.close();
-            }
-        }
-    }
-
-    private static boolean isConnected(SocketChannel client) {
-        try {
-            return client.read(ByteBuffer.allocate(1)) == 0;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     /// Starts three servers, and waits until all serve. The limits are long, so that a busy machine causes no election.
-    private List<Server> startEnsemble(String settings) throws Exception {
-        StringBuilder common = new StringBuilder(TIMING + "initLimit=300\nsyncLimit=300\n" + settings);
+    private List<Server> startEnsemble() throws Exception {
+        StringBuilder common = new StringBuilder(TIMING + "initLimit=300\nsyncLimit=300\nleaderTimeoutMillis=0\n");
         for (int id = 1; id <= 3; id++) {
             common.append("server.%d=127.0.0.1:%d:%d\n".formatted(id, Ports.reserve(), Ports.reserve()));
         }

@@ -31,7 +31,9 @@ public final class Health {
 
     /// Whether clients can read and write here.
     public boolean isReady() {
-        return stats.status().serving() && !stats.diskCondition().isStalled();
+        return stats.status().serving()
+                && !stats.isStopping()
+                && !stats.diskCondition().isStalled();
     }
 
     /// Returns the health report as JSON, with a sentence for each problem.
@@ -48,6 +50,7 @@ public final class Health {
                 .with(
                         "leader_id",
                         status.leader() == null ? null : status.leader().value())
+                .with("holding_clients", status.holding())
                 .with("last_zxid", status.zxid().toString())
                 .with("free_log_bytes", freeLogBytes)
                 .with("uptime", stats.uptimeMillis()));
@@ -56,10 +59,16 @@ public final class Health {
     private List<String> problems() {
         Status status = stats.status();
         List<String> problems = new ArrayList<>();
+        if (stats.isStopping()) {
+            problems.add("The server is stopping.");
+        }
         if (stats.diskCondition().isStalled()) {
             problems.add("The disk has not completed a write within syncLimit, so no clients are served.");
         } else if (status.readOnly()) {
             problems.add("There is no leader, so clients can only read.");
+        } else if (status.holding()) {
+            problems.add("Clients stay connected, but their requests are held: this server is in the " + status.phase()
+                    + " phase.");
         } else if (!status.serving()) {
             problems.add("No clients are served: this server is in the " + status.phase() + " phase.");
         }

@@ -98,6 +98,8 @@ public final class Beans implements AutoCloseable {
         beans.put(role, status.state() == ServerState.LEADING ? this::leader : this::server);
         if (status.serving()) {
             beans.put(role + ",name3=InMemoryDataTree", this::tree);
+        }
+        if (status.serving() || status.holding()) {
             beans.putAll(connections.refresh(role, 3));
         }
         return beans;

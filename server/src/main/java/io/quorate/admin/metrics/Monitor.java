@@ -10,11 +10,14 @@ import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.metrics.Total;
+import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Collects all metrics of a server under ZooKeeper's names, for `mntr`, the HTTP command `monitor` and Prometheus.
 public final class Monitor {
@@ -63,6 +66,7 @@ public final class Monitor {
         ServerStats.Membership member = stats.configured().member();
         if (member != null) {
             monitor.put("quorum_size", stats.status().voters());
+            monitor.failover(stats, status);
         }
         if (status.state() == ServerState.LEADING && !status.standalone()) {
             monitor.leader(stats, status);
@@ -121,6 +125,18 @@ public final class Monitor {
         put("approximate_data_size", status.counts().approximateSizeBytes());
         put("global_sessions", status.counts().sessions());
         put("local_sessions", status.counts().localSessions());
+    }
+
+    private void failover(ServerStats stats, Status status) {
+        put("holding_clients", status.holding() ? 1 : 0);
+        put("voters_in_sync", status.inSync().size());
+        SortedMap<String, Long> voters = new TreeMap<>();
+        for (ServerStats.Peer peer : stats.peers()) {
+            if (peer.votes() && !status.inSync().isEmpty()) {
+                voters.put(Long.toString(peer.id()), status.inSync().contains(new ServerId(peer.id())) ? 1L : 0L);
+            }
+        }
+        put("voter_in_sync", new NumberSet(voters, false));
     }
 
     private void leader(ServerStats stats, Status status) {

@@ -27,6 +27,8 @@ final class AdminPages implements WebHandler {
     private final List<ConsolePages> pages;
     private final SnapshotEndpoints snapshots;
     private final ShedConnectionsCommand shed;
+    private final LeaderChangeCommand leaderChange;
+    private final CanStopPage canStop;
 
     AdminPages(
             ServerConfig.Admin admin,
@@ -34,10 +36,13 @@ final class AdminPages implements WebHandler {
             Prometheus prometheus,
             List<ConsolePages> pages,
             SnapshotEndpoints snapshots,
-            ShedConnectionsCommand shed) {
+            ShedConnectionsCommand shed,
+            LeaderChangeCommand leaderChange) {
         this.pages = pages;
         this.snapshots = snapshots;
         this.shed = shed;
+        this.leaderChange = leaderChange;
+        this.canStop = new CanStopPage(stats);
         this.commandsPath = admin.commandsPath();
         this.guard = new BrowserGuard(admin);
         this.commands = new Commands(stats);
@@ -66,13 +71,14 @@ final class AdminPages implements WebHandler {
             case "/live" -> probeResponse(health.isAlive(), "alive");
             case "/ready" -> probeResponse(health.isReady(), "ready");
             case "/health" -> WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report());
+            case "/can-stop" -> canStop.answer(request);
             case "/metrics" -> metrics(prometheus, request);
             default ->
                 WebResponse.text(
                         404,
                         TEXT,
                         "Not found. Available paths: " + (pages.isEmpty() ? "" : "/console, ") + commandsPath
-                                + ", /live, /ready, /health and /metrics.\n");
+                                + ", /live, /ready, /health, /can-stop and /metrics.\n");
         };
     }
 
@@ -83,6 +89,9 @@ final class AdminPages implements WebHandler {
         }
         if (ShedConnectionsCommand.handles(name)) {
             return request.method().equals("POST") ? shed.answer(request) : notAllowed("POST");
+        }
+        if (name.equals(LeaderChangeCommand.NAME)) {
+            return request.method().equals("POST") ? leaderChange.answer(request) : notAllowed("POST");
         }
         List<String> allowed = commands.isChange(name) ? List.of("GET", "HEAD", "POST") : List.of("GET", "HEAD");
         if (!allowed.contains(request.method())) {
@@ -102,7 +111,11 @@ final class AdminPages implements WebHandler {
         StringBuilder page = new StringBuilder();
         Stream<String> names = Stream.concat(
                 commands.names().stream(),
-                Stream.of(SnapshotEndpoints.RESTORE, SnapshotEndpoints.SNAPSHOT, ShedConnectionsCommand.NAME));
+                Stream.of(
+                        SnapshotEndpoints.RESTORE,
+                        SnapshotEndpoints.SNAPSHOT,
+                        ShedConnectionsCommand.NAME,
+                        LeaderChangeCommand.NAME));
         for (String name : names.sorted().toList()) {
             page.append("<a href=\"")
                     .append(commandsPath)

@@ -55,7 +55,8 @@ public final class AdminPorts {
                     new Prometheus(stats, window, true),
                     pages,
                     snapshots,
-                    new ShedConnectionsCommand(config, stats));
+                    new ShedConnectionsCommand(config, stats),
+                    new LeaderChangeCommand(config, stats));
             ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",

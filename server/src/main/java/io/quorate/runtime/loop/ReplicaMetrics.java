@@ -25,6 +25,9 @@ public final class ReplicaMetrics {
     private long lookingSinceNanos;
     private long followingSinceNanos;
 
+    /// The last epoch in which this server handed over.
+    private long handOverEpoch = -1;
+
     private long ttlsCreated;
     private long ttlsDeleted;
 
@@ -64,6 +67,17 @@ public final class ReplicaMetrics {
     private void onStateChange(@Nullable Status before, Status now) {
         long nanos = nanoClock.getAsLong();
         ServerState state = now.state();
+        timed = null;
+        if (before != null
+                && (before.serving() || (before.state() == ServerState.LEADING && state != before.state()))) {
+            // After a handover, the next role begins without an election.
+            lookingSinceNanos = nanos;
+            followingSinceNanos = nanos;
+        }
+        if (before != null && before.holding() && now.serving()) {
+            // Held writes are answered from the txns of the synchronization.
+            measurements.txnTimes().reached(Stage.COMMITTED, now.zxid().value());
+        }
         if (before == null || before.state() != state) {
             if (state == ServerState.LOOKING) {
                 lookingSinceNanos = nanos;
@@ -162,6 +176,10 @@ public final class ReplicaMetrics {
             measurements.count(Metric.SNAP_COUNT);
         } else if (message instanceof PeerMessage.Diff) {
             measurements.count(Metric.DIFF_COUNT);
+        } else if (message instanceof PeerMessage.HandOver && last != null && last.epoch() != handOverEpoch) {
+            // Every learner gets the message.
+            handOverEpoch = last.epoch();
+            measurements.count(Metric.HANDOVER_COUNT);
         }
     }
 

@@ -17,6 +17,7 @@ import io.quorate.replica.Status;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.failover.LeaderChanges;
 import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.InternalConnections;
@@ -60,9 +61,11 @@ public final class LiveServerStats implements ServerStats {
     private final RecentEvents recentEvents;
     private final String initialConfiguration;
     private final DiskUsage disk;
+    private final LeaderChanges leaderChanges = new LeaderChanges(this::status, this::post);
 
     private volatile Status status;
     private volatile Tree tree;
+    private volatile boolean stopping;
     private volatile long leaderSinceNanos;
     private volatile Sizes proposalSizes = Sizes.NONE;
     private final DiskCondition diskCondition;
@@ -182,6 +185,20 @@ public final class LiveServerStats implements ServerStats {
             throw new ConnectException("the server is starting");
         }
         return InternalConnections.open(listener, InetAddress.getAllByName(clientHost())[0], timeoutMillis);
+    }
+
+    /// Changes the leader at an operator's request.
+    public LeaderChanges leaderChanges() {
+        return leaderChanges;
+    }
+
+    public void markStopping() {
+        stopping = true;
+    }
+
+    @Override
+    public boolean isStopping() {
+        return stopping;
     }
 
     private static boolean isLeader(Status status) {
@@ -385,9 +402,13 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public void terminateSession(SessionId session) {
+        post(new Event.SessionTerminated(session));
+    }
+
+    private void post(Event event) {
         ReplicaAccess loop = replica;
         if (loop != null) {
-            loop.post(new Event.SessionTerminated(session));
+            loop.post(event);
         }
     }
 

@@ -10,6 +10,7 @@ import io.quorate.replica.Effect;
 import io.quorate.runtime.audit.AuditLog;
 import io.quorate.transport.LogRateLimit;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class ReplicaLogger {
     private final @Nullable AuditLog audit;
     private final RecentEvents recentEvents;
     private final Consumer<Effect.Restored> onRestored;
+    private final Consumer<String> onHandOverRefused;
     private @Nullable ServerState state;
 
     /// @param audit null if the audit log is disabled
@@ -42,9 +44,11 @@ public final class ReplicaLogger {
             Measurements measurements,
             @Nullable AuditLog audit,
             RecentEvents recentEvents,
-            Consumer<Effect.Restored> onRestored) {
+            Consumer<Effect.Restored> onRestored,
+            Consumer<String> onHandOverRefused) {
         this.recentEvents = recentEvents;
         this.onRestored = onRestored;
+        this.onHandOverRefused = onHandOverRefused;
         this.audit = audit;
         this.nanoClock = nanoClock;
         this.measurements = measurements;
@@ -114,14 +118,11 @@ public final class ReplicaLogger {
                 }
                 onRestored.accept(restored);
             }
-            case Effect.HandOverRefused(String reason) -> LOG.info("The leader stays: {}", reason);
-            case Effect.HoldEnded(long millis, int kept, int closed, int resentWrites) ->
-                LOG.info(
-                        "Held the clients for {} ms: {} connections continue, {} were closed, {} writes were sent again",
-                        millis,
-                        kept,
-                        closed,
-                        resentWrites);
+            case Effect.HandOverRefused(String reason) -> {
+                LOG.info("No handover of the leadership: {}", reason);
+                onHandOverRefused.accept(reason);
+            }
+            case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);
             case Effect.Warning(String message) -> {
@@ -130,6 +131,20 @@ public final class ReplicaLogger {
                 }
             }
         }
+    }
+
+    private void onHoldEnded(Effect.HoldEnded ended) {
+        measurements.recordDuration(Metric.CLIENT_HOLD_TIME, TimeUnit.MILLISECONDS.toNanos(ended.millis()));
+        measurements.count(Metric.HELD_CONNECTIONS_KEPT, ended.kept());
+        measurements.count(Metric.HELD_CONNECTIONS_CLOSED, ended.closed());
+        measurements.count(Metric.HELD_WRITES_RESENT, ended.resentWrites());
+        recentEvents.onHoldEnded(ended);
+        LOG.info(
+                "Held the clients for {} ms: {} connections continue, {} were closed, {} writes were sent again",
+                ended.millis(),
+                ended.kept(),
+                ended.closed(),
+                ended.resentWrites());
     }
 
     private AuditLog audit() {

@@ -68,6 +68,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// Whether this connection has yielded, and its next turn is scheduled.
     private boolean turnScheduled;
 
+    /// Whether the server is stopping. Input is then discarded, but replies are still sent.
+    private boolean draining;
+
+    /// Whether the client had requests in flight when the server began to stop, or has sent some since.
+    private boolean activeWhileDraining;
+
     /// Whether the connection closes once the outbox is empty.
     private boolean closeWhenFlushed;
     /// The timeout for the first frame; canceled when that frame arrives.
@@ -133,7 +139,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (phase == Phase.CLOSING || !(message instanceof ByteBuf bytes)) {
+        if (phase == Phase.CLOSING || draining || !(message instanceof ByteBuf bytes)) {
+            activeWhileDraining |= draining;
             ReferenceCountUtil.release(message);
             return;
         }
@@ -186,7 +193,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!turnScheduled && (write() || dispatch())) {
             scheduleNextTurn();
         }
-        boolean read = (!turnScheduled && mayDispatch()) || phase == Phase.CLOSING;
+        boolean read = (!turnScheduled && mayDispatch()) || phase == Phase.CLOSING || draining;
         if (channel.config().isAutoRead() != read) {
             channel.config().setAutoRead(read);
         }
@@ -374,6 +381,25 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     // ---- ending
+
+    void stopReading() {
+        draining = true;
+        activeWhileDraining = traffic.outstanding() > 0 || incoming.hasLength();
+        incoming.discard();
+        proceed();
+    }
+
+    /// Closes an idle connection immediately. An active one closes gracefully, because unread input would cause a
+    /// reset, and the client could lose its last replies. Thread-safe.
+    void closeAfterReplies() {
+        onLoop(() -> {
+            if (!activeWhileDraining && outbox.waitingBytes() == 0) {
+                closeNow();
+            } else if (phase != Phase.CLOSING) {
+                flushAndClose();
+            }
+        });
+    }
 
     private void flushAndClose() {
         beginClose();

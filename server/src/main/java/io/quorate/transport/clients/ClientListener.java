@@ -280,19 +280,24 @@ public final class ClientListener implements AutoCloseable {
 
     /// Resets the statistics of each connection. Waits for the event loops, so it must not run on one.
     public void resetConnections() {
+        onEachConnection(connection -> connection.traffic().reset());
+    }
+
+    /// Runs `action` on the event loop of each connection, and waits for it.
+    private void onEachConnection(Consumer<ClientConnection> action) {
         for (EventExecutor loop : deliveries.keySet()) {
             try {
-                loop.submit(() -> resetConnections(loop)).syncUninterruptibly();
+                loop.submit(() -> onEachConnection(loop, action)).syncUninterruptibly();
             } catch (RejectedExecutionException ignored) {
                 // The listener is closed, so there are no connections.
             }
         }
     }
 
-    private void resetConnections(EventExecutor loop) {
+    private void onEachConnection(EventExecutor loop, Consumer<ClientConnection> action) {
         for (ClientConnection connection : connections.values()) {
             if (connection.channel().eventLoop().equals(loop)) {
-                connection.traffic().reset();
+                action.accept(connection);
             }
         }
     }
@@ -326,6 +331,22 @@ public final class ClientListener implements AutoCloseable {
     /// Stops accepting connections. Existing ones stay open.
     public void stopListening() {
         ports.forEach(ListeningPort::close);
+    }
+
+    /// Discards all further requests. Those in flight are still answered. Must not run on an event loop.
+    public void stopReading() {
+        onEachConnection(ClientConnection::stopReading);
+    }
+
+    /// The number of unanswered requests of all clients.
+    public int requestsInFlight() {
+        return inFlight.get();
+    }
+
+    /// Like {@link #close}, but first gives the clients a moment to read their last replies.
+    public void closeAfterReplies() {
+        GradualClose.closeAfterReplies(List.copyOf(connections.values()));
+        close();
     }
 
     /// Stops listening, closes all connections, and waits until they are closed.

@@ -16,6 +16,9 @@ final class GradualClose {
 
     private static final long BATCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /// How long a stopping server waits for its clients to read their last replies.
+    private static final long LAST_REPLIES_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private static final double PERCENT = 100;
 
     private GradualClose() {}
@@ -26,6 +29,18 @@ final class GradualClose {
                 LockSupport.parkNanos(BATCH_PAUSE_NANOS);
             }
             all.subList(from, Math.min(all.size(), from + BATCH_SIZE)).forEach(closing);
+        }
+    }
+
+    /// Connections that have not ended in time stay open.
+    static void closeAfterReplies(List<ClientConnection> all) {
+        closeAll(all, ClientConnection::closeAfterReplies);
+        long deadlineNanos = System.nanoTime() + LAST_REPLIES_NANOS;
+        for (ClientConnection connection : all) {
+            var unused = connection
+                    .channel()
+                    .closeFuture()
+                    .awaitUninterruptibly(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
     }
 

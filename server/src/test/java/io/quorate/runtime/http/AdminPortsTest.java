@@ -96,6 +96,32 @@ final class AdminPortsTest {
         assertThat(get("/commands/gtmk", "Host: localhost")).contains("\"tracemask\" : 306");
     }
 
+    @Test
+    void leaderChangeIsProtectedAndChecksItsParameter() throws Exception {
+        start("");
+        String path = "/commands/leader_change";
+        String allowed = "Host: localhost\r\nAuthorization: ip";
+        assertThat(get(path, allowed)).startsWith("HTTP/1.1 405");
+        assertThat(request("POST", path, "Host: localhost")).startsWith("HTTP/1.1 401");
+        assertThat(request("POST", path, FOREIGN + "\r\nAuthorization: ip")).startsWith("HTTP/1.1 421");
+        assertThat(request("POST", path, allowed)).startsWith("HTTP/1.1 400").contains("add ?server=ID");
+        assertThat(request("POST", path + "?server=x", allowed))
+                .startsWith("HTTP/1.1 400")
+                .contains("server=x is not the id of a member");
+        assertThat(request("POST", path + "?server=0", allowed))
+                .startsWith("HTTP/1.1 409")
+                .contains("this server is standalone");
+    }
+
+    @Test
+    void standaloneServerCanNeverStop() throws Exception {
+        start("");
+        assertThat(get("/can-stop", FOREIGN))
+                .startsWith("HTTP/1.1 409")
+                .contains("\"can_stop\" : false", "\"verdict\" : \"never\"");
+        assertThat(get("/can-stop?server=7", FOREIGN)).startsWith("HTTP/1.1 400");
+    }
+
     /// As behind a proxy on the same machine.
     @Test
     void withATokenAnyHostNameIsServed() throws Exception {

@@ -55,6 +55,7 @@ final class CommandReferenceTest {
                 .filter(alias -> !alias.equals(ShedConnectionsCommand.NAME))
                 .toList();
         rows.put(ShedConnectionsCommand.NAME, row(aliases, "POST", false));
+        rows.put(LeaderChangeCommand.NAME, row(List.of(), "POST", false));
         return rows;
     }
 

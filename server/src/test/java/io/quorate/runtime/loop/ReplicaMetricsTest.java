@@ -119,6 +119,18 @@ final class ReplicaMetricsTest {
     }
 
     @Test
+    void afterAHandOverTheTimeCountsFromTheEndOfTheFormerRole() {
+        become(ServerState.LOOKING, false, Zxid.ZERO);
+        become(ServerState.FOLLOWING, true, Zxid.ZERO);
+        pass(60_000);
+        become(ServerState.FOLLOWING, false, Zxid.ZERO);
+        pass(30);
+        become(ServerState.FOLLOWING, true, Zxid.ZERO);
+        assertThat(sumMillis(Metric.UNAVAILABLE_TIME)).isEqualTo(30);
+        assertThat(sumMillis(Metric.FOLLOWER_SYNC_TIME)).isEqualTo(30);
+    }
+
+    @Test
     void itCountsTheWatchersOfEachEvent() {
         var created = new ServerMessage.Notification(EventType.CREATED, "/a", Zxid.of(1, 1));
         var deleted = new ServerMessage.Notification(EventType.DELETED, "/a", Zxid.of(1, 2));

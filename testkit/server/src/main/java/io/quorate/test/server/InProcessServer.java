@@ -32,7 +32,7 @@ final class InProcessServer {
     private static final long MIN_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /// How long a server that stops waits for the replies to its requests in flight.
-    private static final long MAX_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ServerId id;
     private final long seed;
@@ -163,9 +163,9 @@ final class InProcessServer {
         if (config().failover().holdsClients()) {
             if (isLeading()) {
                 post(new Event.HandOverRequested(null));
+                timeline.advance(0);
+                timeline.skipUntil(() -> !isHolding(), config().failover().handOverNanos());
             }
-            timeline.advance(0);
-            timeline.skipUntil(() -> !isHolding(), config().failover().handOverNanos());
             timeline.skipUntil(() -> !isServing() || clients.isIdle(), MAX_DRAIN_NANOS);
         }
         kill();

@@ -119,6 +119,13 @@ public final class LeaderLink {
         leaveIfLeaderIsGone();
     }
 
+    /// A successor that has ended is not dialed until the time for a handover is over.
+    public void onPeerLost(ServerId peer) {
+        if (peer.equals(leader) && contactByNanos != Long.MAX_VALUE) {
+            onTimeout.accept(Sentence.of("the link to leader %s broke", leader));
+        }
+    }
+
     private void leaveIfLeaderIsGone() {
         if (suspicion.isConfirmed()) {
             // The election need not wait for its vote.

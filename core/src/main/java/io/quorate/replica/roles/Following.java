@@ -180,6 +180,7 @@ public final class Following implements Role {
                 observers.onTick();
             }
             case Event.NotificationReceived(ServerId from, var notification) -> link.onNotification(from, notification);
+            case Event.PeerLost(ServerId peer) -> link.onPeerLost(peer);
             case Event.LearnerConnected(LinkId eventLink) -> observers.onConnected(eventLink);
             case Event.FromLearner(LinkId eventLink, var message) -> observers.onPacket(eventLink, message);
             case Event.TransferProgress(LinkId eventLink) -> observers.onTransferProgress(eventLink);

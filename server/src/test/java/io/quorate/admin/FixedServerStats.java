@@ -37,7 +37,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// Fixed statistics of a server with id 3, two connections, two sessions and two locks.
-public record FixedServerStats(Status status, @Nullable SessionsAndWatches sessionsAndWatches, AtomicLong traceMask)
+public record FixedServerStats(Status status, @Nullable SessionsAndWatches sessionsAndWatches, AtomicLong traceMask, boolean isStopping)
         implements ServerStats {
     private static final EnsembleConfig CONFIG = config();
 
@@ -112,6 +112,14 @@ public record FixedServerStats(Status status, @Nullable SessionsAndWatches sessi
 
     public FixedServerStats(Status status) {
         this(status, SURVEY, new AtomicLong(306));
+    }
+
+    public FixedServerStats(Status status, @Nullable SessionsAndWatches sessionsAndWatches, AtomicLong traceMask) {
+        this(status, sessionsAndWatches, traceMask, false);
+    }
+
+    public FixedServerStats stopping() {
+        return new FixedServerStats(status, sessionsAndWatches, traceMask, true);
     }
 
     public static Status status(ServerState state, String phase, boolean serving, boolean standalone) {

@@ -23,6 +23,14 @@ final class HealthTest {
     }
 
     @Test
+    void stoppingServerIsAliveButNotReady() {
+        Health health = new Health(new FixedServerStats(FixedServerStats.STANDALONE).stopping());
+        assertThat(health.isAlive()).isTrue();
+        assertThat(health.isReady()).isFalse();
+        assertThat(health.report()).contains("The server is stopping.");
+    }
+
+    @Test
     void withoutALeaderClientsCanOnlyRead() {
         assertThat(new Health(new FixedServerStats(FixedServerStats.IN_THE_DARK)).report())
                 .contains("\"status\" : \"not serving\"", "There is no leader, so clients can only read.");

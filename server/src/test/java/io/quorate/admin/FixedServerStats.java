@@ -37,7 +37,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// Fixed statistics of a server with id 3, two connections, two sessions and two locks.
-public record FixedServerStats(Status status, @Nullable SessionsAndWatches sessionsAndWatches, AtomicLong traceMask, boolean isStopping)
+public record FixedServerStats(
+        Status status, @Nullable SessionsAndWatches sessionsAndWatches, AtomicLong traceMask, boolean isStopping)
         implements ServerStats {
     private static final EnsembleConfig CONFIG = config();
 

@@ -1,5 +1,6 @@
 package io.quorate.simulation;
 
+import io.quorate.simulation.checker.HeldClientsChecker;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
@@ -90,14 +91,19 @@ public final class CheckedWorld {
                 randomStreams.stream("states"),
                 server -> world.machine(server.id()).reload(),
                 setting.tickMillis());
+        HeldClientsChecker heldClients = new HeldClientsChecker(setting, world.counters());
         if (!setting.others().areFaulty()) {
-            listeners.add(states);
+            listeners.add(states, heldClients);
         }
         historyChecker = HistoryChecker.live(reference, setting.linearizableReads(), states::at);
+        if (!setting.others().isEmpty() && setting.failover().holdsClients()) {
+            historyChecker.expectLateCopies();
+        }
         zabChecker.onCompleted(reference::configured);
         zabChecker.onCommit(txn -> {
             states.commit(txn);
             historyChecker.committed(txn.header(), txn.txn());
+            heldClients.commit(txn);
         });
     }
 

@@ -136,6 +136,8 @@ public final class Simulation {
                         first,
                         action.arguments().stream().skip(1).map(Long::intValue).toList());
             case PURGE -> faults.purge(first, action.number(1));
+            case PIPELINE -> clients.pipeline(first, action.argument(1));
+            case ABANDON -> clients.abandon(first, action.argument(1));
             case SYNC -> clients.sync(first);
             case OPERATE -> clients.operate(first, action.argument(1));
         }

@@ -61,6 +61,19 @@ class StormsTest {
             "client sessions resumed",
             "client sessions moved",
             "client sessions expired",
+            "client connections abandoned",
+            "session move committed",
+            "hold ended",
+            "hold: connections kept",
+            "hold: connections closed",
+            "hold: writes answered from the new history",
+            "hold: writes sent again",
+            "hold: same leader rejoined",
+            "handover on request",
+            "handover without a request",
+            "handover refused",
+            "silent leader left",
+            "leader dialed again",
             "session closed by its client",
             "session of the leader expired",
             "session of a follower expired",
@@ -107,6 +120,7 @@ class StormsTest {
         RunStatistics statistics = run(StormOptions.mixed(2, false), 20 * TIMES);
         assertThat(statistics.count("epoch established")).isPositive();
         assertThat(statistics.count("epoch established by ZooKeeper")).isPositive();
+        assertThat(statistics.count("hold: same ZooKeeper leader rejoined")).isPositive();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.simulation.checker;
 
+import java.util.ArrayDeque;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
@@ -31,6 +32,12 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     /// periodically.
     private static final int GRACE_TICKS = 3;
 
+    /// A request to resume a session, from a learner's link or, without a link, from the leader's own client.
+    private record Resumption(ServerId leader, @Nullable LinkId link, SessionId session) {}
+
+    /// The leader decides when a request arrives, but may reply only after a commit.
+    private record Decision(long atNanos, boolean alive) {}
+
     private final RoleTracker roles;
     private final ConnectionTracker conversations;
     private final long graceNanos;
@@ -38,6 +45,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private final Map<ServerId, Long> clocks = new HashMap<>();
     private final Map<ServerId, Set<LinkId>> learners = new HashMap<>();
     private final Map<ServerId, Map<SessionId, Long>> deadlinesByLeader = new HashMap<>();
+    private final Map<Resumption, ArrayDeque<Decision>> decisions = new HashMap<>();
 
     ExpiryChecker(RoleTracker roles, ConnectionTracker conversations, int tickMillis) {
         this.roles = roles;
@@ -49,7 +57,13 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     public void stopped(ServerView server, String why, boolean powerLost) {
         clocks.remove(server.id());
         learners.remove(server.id());
-        deadlinesByLeader.remove(server.id());
+        endLeadership(server.id());
+    }
+
+    private void endLeadership(ServerId leader) {
+        if (deadlinesByLeader.remove(leader) != null) {
+            decisions.keySet().removeIf(resumption -> resumption.leader().equals(leader));
+        }
     }
 
     @Override
@@ -67,13 +81,14 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         for (Effect effect : effects) {
             if (effect instanceof Effect.SessionExpired(SessionId session, int _)) {
                 checkExpiry(server, session);
-            } else if (effect instanceof Effect.Append(LoggedTxn txn)
-                    && roles.before(id).isLeading()) {
+            } else if (effect instanceof Effect.Append(LoggedTxn txn)) {
                 proposed(server, event, txn);
+            } else if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.Revalidated reply)) {
+                onRevalidated(server, link, reply);
             }
         }
         if (!roles.now(id).isLeading()) {
-            deadlinesByLeader.remove(id);
+            endLeadership(id);
         }
     }
 
@@ -95,16 +110,17 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private void touch(ServerView server, Event event, List<Effect> effects) {
         if (event instanceof Event.ClientRequest(var connection, int _, var _)) {
             ConnectionTracker.Handshake on = conversations.on(server.id(), connection);
-            if (on != null && on.granted() != null) {
+            if (on != null && on.granted() != null && roles.before(server.id()).serving()) {
                 touch(server.id(), on.granted(), on.timeoutMillis());
             }
+        } else if (event instanceof Event.ClientHandshake handshake) {
+            onHandshake(server.id(), handshake, effects);
         } else if (event instanceof Event.FromLearner(LinkId link, PeerMessage.FromLearner message)
                 && learners.getOrDefault(server.id(), Set.of()).contains(link)) {
             if (message instanceof PeerMessage.LearnerPing(var _, var touched)) {
                 touched.forEach((session, timeoutMillis) -> touch(server.id(), session, timeoutMillis));
-            } else if (message instanceof PeerMessage.Revalidate(SessionId session, int timeoutMillis)
-                    && effects.contains(new Effect.SendToPeer(link, new PeerMessage.Revalidated(session, true)))) {
-                checkAlive(server, session);
+            } else if (message instanceof PeerMessage.Revalidate(SessionId session, int timeoutMillis)) {
+                decide(new Resumption(server.id(), link, session));
                 touch(server.id(), session, timeoutMillis);
             }
         }
@@ -114,14 +130,48 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     public void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
         // The timeout of a new session starts with its createSession txn.
         if (!conversation.isNew() && roles.before(server.id()).isLeading()) {
-            checkAlive(server, session);
-            touch(server.id(), session, conversation.timeoutMillis());
+            ArrayDeque<Decision> made = decisions.remove(new Resumption(server.id(), null, session));
+            // Without a decision, the request was held until this server began to serve.
+            if (made != null) {
+                Decision decision = made.getLast();
+                checkAlive(server, session, decision);
+                long deadline = decision.atNanos() + TimeUnit.MILLISECONDS.toNanos(conversation.timeoutMillis());
+                boolean isLatestActivity = decision.atNanos() == clocks.getOrDefault(server.id(), 0L);
+                deadlinesByLeader
+                        .getOrDefault(server.id(), new HashMap<>())
+                        .computeIfPresent(session, (_, known) -> isLatestActivity ? deadline : Math.max(known, deadline));
+            }
         }
     }
 
-    private void checkAlive(ServerView leader, SessionId session) {
-        Map<SessionId, Long> deadlines = deadlinesByLeader.get(leader.id());
-        if (deadlines != null && !deadlines.containsKey(session)) {
+    private void onHandshake(ServerId leader, Event.ClientHandshake handshake, List<Effect> effects) {
+        SessionId session = handshake.request().session();
+        boolean rejected = effects.stream()
+                .anyMatch(effect -> effect instanceof Effect.CloseConnection close
+                        && close.connection().equals(handshake.connection()));
+        if (!rejected && !session.equals(SessionId.NONE)) {
+            decide(new Resumption(leader, null, session));
+        }
+    }
+
+    private void decide(Resumption resumption) {
+        ServerId leader = resumption.leader();
+        boolean alive = deadlinesByLeader.getOrDefault(leader, Map.of()).containsKey(resumption.session());
+        decisions
+                .computeIfAbsent(resumption, _ -> new ArrayDeque<>())
+                .add(new Decision(clocks.getOrDefault(leader, 0L), alive));
+    }
+
+    private void onRevalidated(ServerView leader, LinkId link, PeerMessage.Revalidated reply) {
+        ArrayDeque<Decision> made = decisions.get(new Resumption(leader.id(), link, reply.session()));
+        Decision decision = made == null ? null : made.poll();
+        if (decision != null && reply.valid()) {
+            checkAlive(leader, reply.session(), decision);
+        }
+    }
+
+    private static void checkAlive(ServerView leader, SessionId session, Decision decision) {
+        if (!decision.alive()) {
             throw new InvariantViolation(
                     "I-SESSION-LIFE", "leader %s revalidates session %s, which is closed", leader.id(), session);
         }
@@ -160,22 +210,24 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
             deadlines.put(session, deadline(server.id(), timeoutMillis));
         } else if (txn.txn() instanceof Txn.CloseSession) {
-            if (!isCloseRequest(event)) {
+            // A new leader first closes the missing sessions of ephemeral znodes.
+            if (!isRequested(txn, event) && roles.before(server.id()).isLeading()) {
                 checkExpiry(server, session);
             }
             deadlines.remove(session);
         }
     }
 
-    /// Whether the event is a client's closeSession request, direct or forwarded.
-    static boolean isCloseRequest(Event event) {
+    /// Whether a client has requested the closeSession txn that `event` led to. A held request is proposed in a later
+    /// step; its txn has the request's xid.
+    static boolean isRequested(LoggedTxn close, Event event) {
         Request request = null;
         if (event instanceof Event.ClientRequest(var _, int _, Request own)) {
             request = own;
         } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {
             request = forward.request();
         }
-        return request != null && request.op() == OpCode.CLOSE_SESSION;
+        return close.header().cxid() != 0 || (request != null && request.op() == OpCode.CLOSE_SESSION);
     }
 
     private void checkExpiry(ServerView server, SessionId session) {

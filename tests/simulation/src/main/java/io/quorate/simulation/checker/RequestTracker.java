@@ -1,5 +1,9 @@
 package io.quorate.simulation.checker;
 
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import java.util.HashMap;
+import java.util.Map;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
@@ -19,11 +23,25 @@ final class RequestTracker implements SimulationListener {
     /// One operation, alone or in a multi. `request` is null if no client has requested it.
     record Operation(@Nullable Request request, Txn txn) {}
 
+    private record WriteId(SessionId session, int xid) {}
+
+    private final ConnectionTracker conversations;
     private final TreeMap<Zxid, Request> byZxid = new TreeMap<>();
+
+    /// A server that held a write and then leads proposes it in a later step. Never iterated.
+    private final Map<WriteId, Request> received = new HashMap<>();
+
+    RequestTracker(ConnectionTracker conversations) {
+        this.conversations = conversations;
+    }
 
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
-        if (event instanceof Event.ClientRequest(var _, int xid, Request request)) {
+        if (event instanceof Event.ClientRequest(var connection, int xid, Request request)) {
+            ConnectionTracker.Handshake on = conversations.on(server.id(), connection);
+            if (on != null && on.granted() != null && request.op().kind() == OpCode.Kind.WRITE) {
+                received.put(new WriteId(on.granted(), xid), request);
+            }
             recordTxnOf(request, xid, effects);
         } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {
             recordTxnOf(forward.request(), forward.cxid(), effects);
@@ -41,7 +59,8 @@ final class RequestTracker implements SimulationListener {
 
     /// The operations of a txn. Call this once, when the txn is committed.
     List<Operation> operations(LoggedTxn txn) {
-        Request request = byZxid.get(txn.zxid());
+        Request held = received.remove(new WriteId(txn.header().session(), txn.header().cxid()));
+        Request request = byZxid.getOrDefault(txn.zxid(), held);
         byZxid.headMap(txn.zxid(), true).clear();
         if (!(txn.txn() instanceof Txn.Multi(List<Txn> members))) {
             return List.of(new Operation(request, txn.txn()));

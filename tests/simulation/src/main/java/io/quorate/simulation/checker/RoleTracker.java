@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 
 /// Tracks each server's role before and after the current step. Reads a server's status only after a state
-/// change.
+/// change, and until the server serves.
 final class RoleTracker implements SimulationListener {
     private static final String BROADCAST = "broadcast";
 
-    record Role(ServerState state, boolean broadcasting) {
-        static final Role NONE = new Role(ServerState.LOOKING, false);
+    /// @param serving whether the server processes requests with a leader; it may hold them early in the broadcast
+    ///     phase
+    record Role(ServerState state, boolean broadcasting, boolean serving) {
+        static final Role NONE = new Role(ServerState.LOOKING, false, false);
 
         boolean isLeading() {
             return broadcasting && state == ServerState.LEADING;
@@ -47,13 +49,15 @@ final class RoleTracker implements SimulationListener {
 
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
-        before.put(server.id(), now(server.id()));
+        Role role = now(server.id());
+        before.put(server.id(), role);
+        boolean mayHaveChanged = role.broadcasting() && !role.serving();
         for (Effect effect : effects) {
-            if (effect instanceof Effect.StateChanged) {
-                Status status = server.status();
-                now.put(server.id(), new Role(status.state(), status.phase().equals(BROADCAST)));
-                return;
-            }
+            mayHaveChanged |= effect instanceof Effect.StateChanged;
+        }
+        if (mayHaveChanged) {
+            Status status = server.status();
+            now.put(server.id(), new Role(status.state(), status.phase().equals(BROADCAST), status.serving()));
         }
     }
 

@@ -51,7 +51,7 @@ public final class SessionEndCounter implements SimulationListener {
         if (txn.txn() instanceof Txn.CreateSession) {
             own.add(session);
         } else if (txn.txn() instanceof Txn.CloseSession) {
-            counters.count(counterName(leader, session, ExpiryChecker.isCloseRequest(event), own.contains(session)));
+            counters.count(counterName(leader, session, ExpiryChecker.isRequested(txn, event), own.contains(session)));
         }
     }
 

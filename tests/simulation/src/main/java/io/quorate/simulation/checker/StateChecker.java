@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The caller must pass each committed txn, in order, before any step in which a server applies it.
 public final class StateChecker extends CompositeListener {
     private final RoleTracker roles = new RoleTracker();
-    private final RequestTracker requests = new RequestTracker();
+    private final RequestTracker requests;
     private final VersionChecker versions = new VersionChecker();
     private final SequenceNumberChecker sequences = new SequenceNumberChecker();
     private final ReferenceStates states;
@@ -30,6 +30,7 @@ public final class StateChecker extends CompositeListener {
     /// @param random a dedicated random stream
     public StateChecker(Reference reference, RandomGenerator random, DiskReloader reload, int tickMillis) {
         ConnectionTracker conversations = new ConnectionTracker(this::granted);
+        requests = new RequestTracker(conversations);
         states = new ReferenceStates(reference);
         sessions = new SessionChecker(states, roles, reference.hasLocalSessions());
         expiry = new ExpiryChecker(roles, conversations, tickMillis);

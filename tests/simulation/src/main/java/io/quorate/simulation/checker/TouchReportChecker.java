@@ -42,7 +42,8 @@ final class TouchReportChecker implements SimulationListener {
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerId id = server.id();
         Set<SessionId> sessions = activeSessions.computeIfAbsent(id, _ -> new LinkedHashSet<>());
-        boolean following = roles.before(id).isFollowing();
+        // A held request counts only when it is released.
+        boolean following = roles.before(id).isFollowing() && roles.before(id).serving();
         if (event instanceof Event.ClientRequest(ConnectionId connection, int _, var _) && following) {
             SessionId session = sessionOn(id, connection);
             if (session != null && !isLocal.test(session)) {

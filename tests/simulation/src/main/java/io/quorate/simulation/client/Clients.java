@@ -49,6 +49,16 @@ public final class Clients {
         clients.get(client - 1).operate(choice);
     }
 
+    /// Makes one client send several requests without waiting, if it is connected.
+    public void pipeline(int client, long choice) {
+        clients.get(client - 1).pipeline(choice);
+    }
+
+    /// Makes one client leave its server unnoticed, with writes delayed on the way, and resume its session.
+    public void abandon(int client, long choice) {
+        clients.get(client - 1).abandon(choice);
+    }
+
     @Override
     public String toString() {
         return clients.toString();

@@ -1,5 +1,6 @@
 package io.quorate.simulation.client;
 
+import java.util.List;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ConnectRequest;
@@ -34,6 +35,7 @@ public final class RecordedConnection implements ClientNetwork.Listener {
     private final long number;
     private final ClientNetwork.Connection connection;
     private final ArrayDeque<Outstanding> outstanding = new ArrayDeque<>();
+    private @Nullable ArrayDeque<Outstanding> delayed;
     private boolean isOpen;
     private boolean isClosed;
     private long receivedNanos;
@@ -67,7 +69,32 @@ public final class RecordedConnection implements ClientNetwork.Listener {
         if (!(request instanceof Request.Auth)) {
             outstanding.add(new Outstanding(xid, request));
         }
-        connection.request(xid, request);
+        if (delayed == null) {
+            connection.request(xid, request);
+        } else {
+            delayed.add(new Outstanding(xid, request));
+        }
+    }
+
+    /// From now on, the network delays all requests. They arrive only after {@link #abandon}.
+    public void stall() {
+        delayed = new ArrayDeque<>();
+    }
+
+    /// Closes the connection without the server noticing. The owner is not called after this.
+    ///
+    /// @param requestsNanos the delay of the requests since {@link #stall}
+    /// @param closeNanos the further delay until the server learns that the connection is closed
+    public void abandon(long requestsNanos, long closeNanos) {
+        if (isClosed) {
+            return;
+        }
+        markClosed();
+        List<Outstanding> late = delayed == null ? List.of() : List.copyOf(delayed);
+        world.scheduler().after(requestsNanos, () -> {
+            late.forEach(asked -> connection.request(asked.xid(), asked.request()));
+            world.scheduler().after(closeNanos, connection::close);
+        });
     }
 
     public void ping() {
@@ -112,6 +139,9 @@ public final class RecordedConnection implements ClientNetwork.Listener {
 
     @Override
     public void onMessage(ServerMessage message) {
+        if (isClosed) {
+            return;
+        }
         receivedNanos = world.scheduler().nowNanos();
         switch (message) {
             case ServerMessage.Handshake handshake -> {

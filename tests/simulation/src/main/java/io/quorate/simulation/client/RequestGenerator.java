@@ -66,7 +66,33 @@ final class RequestGenerator {
         }
     }
 
+    /// A request of a pipeline: about half are writes, with reads, watches, syncs and credentials between them.
+    Request nextInPipeline(RandomGenerator random) {
+        return switch (random.nextInt(16)) {
+            case 0, 1, 2, 3, 4 -> write(random);
+            case 5, 6, 7 -> read(random);
+            case 8 -> new Request.WatchSelection(OpCode.ADD_WATCH, Paths.parent(random), random.nextInt(2));
+            case 9, 10 -> new Request.PathOnly(OpCode.SYNC, Paths.any(random));
+            case 11 -> auth(USERS.get(random.nextInt(USERS.size())));
+            case 12 -> {
+                // Its result shows the identities with which the leader has checked it.
+                List<@Nullable Acl> acl = List.of(new Acl(Acl.ALL, new Identity("auth", "")));
+                yield new Request.Create(OpCode.CREATE, Paths.prefix(random), data(random), acl, 3, 0);
+            }
+            default -> next(random);
+        };
+    }
+
     // ---- writes
+
+    /// A write that usually succeeds.
+    Request write(RandomGenerator random) {
+        return switch (random.nextInt(4)) {
+            case 0 -> create(OpCode.CREATE, Paths.prefix(random), 3, random);
+            case 1 -> create(random);
+            default -> new Request.SetData(Paths.parent(random), data(random), -1);
+        };
+    }
 
     private Request.Create create(RandomGenerator random) {
         OpCode op = random.nextInt(3) == 0 ? OpCode.CREATE2 : OpCode.CREATE;

@@ -1,5 +1,6 @@
 package io.quorate.simulation.client;
 
+import java.util.Arrays;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedClient implements RecordedConnection.Listener {
     private static final int MAX_OUTSTANDING = 24;
     private static final int MAX_POSTPONED = 8;
+    private static final int MAX_PIPELINED = 8;
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
     private static final int LARGE_ZNODES = 4;
 
@@ -96,10 +98,11 @@ final class SimulatedClient implements RecordedConnection.Listener {
         monitor(opened);
     }
 
-    /// Checks a connection three times per timeout: pings if it is idle, and closes it if the server is silent
-    /// too long.
+    /// Pings after a third of the timeout without a request, and leaves a server after two thirds without a reply.
     private void monitor(RecordedConnection monitored) {
-        world.scheduler().after(thirdOfTimeout(), () -> {
+        long sincePingNanos = monitored.isOpen() ? monitored.sentNanos() : world.scheduler().nowNanos();
+        long dueNanos = Math.min(sincePingNanos + thirdOfTimeout(), monitored.receivedNanos() + 2 * thirdOfTimeout());
+        world.scheduler().at(dueNanos, () -> {
             if (line != monitored) {
                 return;
             }
@@ -220,9 +223,39 @@ final class SimulatedClient implements RecordedConnection.Listener {
             current.send(++xid, new Request.Bare(OpCode.CLOSE_SESSION));
         } else if (what < 26) {
             tryWrongPassword();
+        } else if (what < 27) {
+            abandon(choice);
         } else {
             sendRandomRequest(current, chosen);
         }
+    }
+
+    /// Sends several requests without waiting, if the client is connected.
+    void pipeline(long choice) {
+        RecordedConnection current = line;
+        if (current != null && current.isOpen() && current.outstanding() <= MAX_OUTSTANDING) {
+            RandomGenerator chosen = new SplittableRandom(choice);
+            for (int left = 1 + chosen.nextInt(MAX_PIPELINED); left > 0; left--) {
+                send(current, generator.nextInPipeline(chosen));
+            }
+        }
+    }
+
+    /// Leaves a connection while the network delays its last writes and its end, and resumes the session at once.
+    void abandon(long choice) {
+        RecordedConnection current = line;
+        if (current == null || !current.isOpen()) {
+            return;
+        }
+        count("connections abandoned");
+        RandomGenerator chosen = new SplittableRandom(choice);
+        current.stall();
+        for (int left = 1 + chosen.nextInt(3); left > 0; left--) {
+            send(current, generator.write(chosen));
+        }
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        current.abandon(chosen.nextLong(timeoutNanos >> chosen.nextInt(5)), chosen.nextLong(timeoutNanos));
+        connect();
     }
 
     /// Writes one of a few large znodes.
@@ -249,9 +282,14 @@ final class SimulatedClient implements RecordedConnection.Listener {
     }
 
     private void sendRandomRequest(RecordedConnection to, RandomGenerator chosen) {
-        Request request = generator.next(chosen);
+        send(to, generator.next(chosen));
+    }
+
+    private void send(RecordedConnection to, Request request) {
         if (request instanceof Request.Auth auth) {
-            authRequests.add(auth);
+            if (authRequests.stream().noneMatch(known -> Arrays.equals(known.credentials(), auth.credentials()))) {
+                authRequests.add(auth);
+            }
             to.send(RecordedConnection.AUTH_XID, auth);
         } else {
             to.send(++xid, request);

@@ -1,5 +1,6 @@
 package io.quorate.simulation.history;
 
+import io.quorate.model.ErrorCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
@@ -13,6 +14,10 @@ final class CommittedTxns {
     record Commit(TxnHeader header, Txn txn, List<Change> changes) {
         Zxid zxid() {
             return header.zxid();
+        }
+
+        boolean failedWith(ErrorCode error) {
+            return txn instanceof Txn.Failed(ErrorCode actual) && actual == error;
         }
 
         /// Whether the txn succeeded. A multi fails if any of its operations fails.

@@ -53,6 +53,7 @@ public final class HistoryChecker implements Recorder {
     private final Set<SessionId> created = new HashSet<>();
 
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
+    private boolean lateCopies;
     private long waited;
     private Zxid newestSeenZxid = Zxid.ZERO;
     private long replies;
@@ -85,6 +86,12 @@ public final class HistoryChecker implements Recorder {
     /// Offline mode, for a recorded history.
     public static HistoryChecker offline(Reference reference) {
         return new HistoryChecker(reference, false, false, reference::at);
+    }
+
+    /// ZooKeeper may lead. It may still read a server's former link, and so get a write twice. It rejects one copy
+    /// with an error txn. Call this before the first event.
+    public void expectLateCopies() {
+        lateCopies = true;
     }
 
     /// The number of replies that were checked or are waiting for their check.
@@ -127,6 +134,10 @@ public final class HistoryChecker implements Recorder {
                         connectionHistory, new ReplyChecker(connectionHistory, commits, reference));
                 if (connections.put(connecting.connection(), checked) != null) {
                     throw new IllegalArgumentException("a second connection has the number of " + connectionHistory);
+                }
+                SessionHistory resumed = sessions.get(connectionHistory.asked());
+                if (resumed != null && connectionHistory.knowsPassword()) {
+                    resumed.markResumeRequested();
                 }
             }
             case ClientEvent.Connected(long connection, long _, ConnectResponse response) -> {
@@ -200,7 +211,7 @@ public final class HistoryChecker implements Recorder {
                     "I-SESSION-ID", "%s asked for session %s and was given %s", connectionHistory, asked, session);
         }
         if (known == null) {
-            known = new SessionHistory(session);
+            known = new SessionHistory(session, lateCopies);
             if (created.contains(session)) {
                 known.createdBy(Zxid.ZERO);
             }

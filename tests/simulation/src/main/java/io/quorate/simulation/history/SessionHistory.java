@@ -12,17 +12,29 @@ import org.jspecify.annotations.Nullable;
 
 /// The writes of one session, across all its connections, and their txns.
 final class SessionHistory {
+    /// The xid of the error txn that a leader commits before a session resumes on another server.
+    private static final int MOVE_XID = Integer.MIN_VALUE;
+
     private final SessionId id;
+    private final boolean lateCopies;
 
     // Never iterated, so hash order cannot affect a run.
     private final Map<Integer, Operation> writes = new HashMap<>();
     private int connections;
     private int movedTo;
+    private boolean resumeRequested;
     private Zxid createdBy = new Zxid(Long.MAX_VALUE);
     private Zxid closedBy = new Zxid(Long.MAX_VALUE);
 
-    SessionHistory(SessionId id) {
+    /// @param lateCopies whether a leader may get a write twice, and commit its rejection of one copy
+    SessionHistory(SessionId id, boolean lateCopies) {
         this.id = id;
+        this.lateCopies = lateCopies;
+    }
+
+    /// Called when a client with the password asks to resume the session.
+    void markResumeRequested() {
+        resumeRequested = true;
     }
 
     /// Called when the session gets a new connection.
@@ -55,7 +67,8 @@ final class SessionHistory {
 
     /// Called for each committed txn of this session.
     ///
-    /// @return the client's request; null if the ensemble itself created or closed the session
+    /// @return the client's request; null if the ensemble itself created, moved or closed the session, or rejected a
+    ///     late copy
     @Nullable
     Operation committed(CommittedTxns.Commit commit) {
         if (commit.txn() instanceof Txn.CloseSession) {
@@ -64,7 +77,7 @@ final class SessionHistory {
             createdBy(commit.zxid());
         }
         int cxid = commit.header().cxid();
-        if (cxid == 0) {
+        if (cxid == 0 || (cxid == MOVE_XID && resumeRequested && commit.failedWith(ErrorCode.SESSION_MOVED))) {
             return null;
         }
         Operation write = writes.get(cxid);
@@ -73,6 +86,9 @@ final class SessionHistory {
                     "I-AMBIGUOUS", "no client requested %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
         }
         CommittedTxns.Commit former = write.commit();
+        if (lateCopies && isRejectedCopy(commit, former != null)) {
+            return null;
+        }
         if (former != null) {
             throw new InvariantViolation("I-AMBIGUOUS", "%s was executed twice, as %s and %s", write, former, commit);
         }
@@ -84,6 +100,12 @@ final class SessionHistory {
         checkRealTimeOrder(write, commit);
         checkNotMoved(write, commit);
         return write;
+    }
+
+    /// The copy from the former link may be the first or the second txn. No client gets a reply from it.
+    private boolean isRejectedCopy(CommittedTxns.Commit commit, boolean isSecond) {
+        return commit.failedWith(ErrorCode.SESSION_MOVED)
+                || (isSecond && commit.zxid().isAfter(closedBy) && !commit.succeeded());
     }
 
     private static void checkFifo(Operation write, CommittedTxns.Commit commit) {
@@ -123,8 +145,7 @@ final class SessionHistory {
                     commit.zxid(),
                     movedTo);
         }
-        boolean refused = commit.txn() instanceof Txn.Failed(ErrorCode error)
-                && (error == ErrorCode.SESSION_MOVED || error == ErrorCode.SESSION_EXPIRED);
+        boolean refused = commit.failedWith(ErrorCode.SESSION_MOVED) || commit.failedWith(ErrorCode.SESSION_EXPIRED);
         if (!refused) {
             movedTo = Math.max(movedTo, through);
         }

@@ -56,6 +56,10 @@ public enum ActionType {
     MEMBERS("members", "groups server..."),
     PURGE("purge", "server snapshots"),
     OPERATE("operate", "client choice"),
+    /// The client sends several requests without waiting.
+    PIPELINE("pipeline", "client choice"),
+    /// The client leaves its server unnoticed, with writes delayed on the way, and resumes its session.
+    ABANDON("abandon", "client choice"),
     /// The client sends a sync and a read.
     SYNC("sync", "client");
 

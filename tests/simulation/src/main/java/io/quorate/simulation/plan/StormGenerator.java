@@ -113,6 +113,7 @@ public final class StormGenerator {
         }
         PlanBuilder builder = new PlanBuilder(random, settings.build());
         addActions(builder, options);
+        ClientLoad.addAroundFaults(builder, streams.stream("load"));
         return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
     }
 

@@ -123,11 +123,12 @@ final class ModelBroadcast {
 
     private void forwarded(ModelLearner learner, PeerMessage.Forward forward) {
         Request request = forward.request();
+        // A sync, too, binds a session without an owner to its link.
+        ErrorCode rejection = sessions.checkSession(forward.session(), request, learner.link, server.nowMillis());
         if (request.op() == OpCode.SYNC) {
             sync(learner);
             return;
         }
-        ErrorCode rejection = sessions.checkSession(forward.session(), request, learner.link, server.nowMillis());
         Txn txn = rejection == ErrorCode.OK
                 ? prepare(forward.session(), request, forward.identities())
                 : new Txn.Failed(rejection);

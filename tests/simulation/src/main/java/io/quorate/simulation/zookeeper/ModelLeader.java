@@ -38,6 +38,7 @@ final class ModelLeader implements ModelRole {
     private final TreeSet<ServerId> promised = new TreeSet<>();
     private final TreeSet<ServerId> synced = new TreeSet<>();
     private final ModelBroadcast broadcast;
+    private final ModelRequestQueue requests;
     private Phase phase = Phase.DISCOVERY;
     private boolean failed;
     private long epoch;
@@ -47,6 +48,7 @@ final class ModelLeader implements ModelRole {
         this.server = server;
         this.history = server.history();
         this.broadcast = new ModelBroadcast(server, learners.values(), this::drop);
+        this.requests = new ModelRequestQueue(server, broadcast::onMessage);
     }
 
     int learners() {
@@ -99,6 +101,7 @@ final class ModelLeader implements ModelRole {
                 if (phase != Phase.BROADCAST) {
                     failed |= server.nowNanos() >= phaseEndsAtNanos;
                 } else {
+                    requests.onTick();
                     failed |= !broadcast.timePassed();
                 }
             }
@@ -130,7 +133,12 @@ final class ModelLeader implements ModelRole {
             case PeerMessage.HandOverRequest _, PeerMessage.Unrecognized _ -> {
                 // Ignored, as in ZooKeeper.
             }
-            case PeerMessage.LearnerPing _, PeerMessage.Revalidate _, PeerMessage.Forward _ -> {
+            case PeerMessage.Revalidate _, PeerMessage.Forward _ -> {
+                if (phase == Phase.BROADCAST) {
+                    requests.add(learner, message);
+                }
+            }
+            case PeerMessage.LearnerPing _ -> {
                 if (phase == Phase.BROADCAST) {
                     broadcast.onMessage(learner, message);
                 }
@@ -279,6 +287,9 @@ final class ModelLeader implements ModelRole {
 
     private void forget(LinkId link) {
         ModelLearner gone = learners.remove(link);
+        if (gone != null) {
+            requests.onLinkLost(gone);
+        }
         if (gone != null && gone.server != null && phase != Phase.BROADCAST) {
             synced.remove(gone.server);
         }
@@ -297,7 +308,7 @@ final class ModelLeader implements ModelRole {
 
     @Override
     public long wakeAtNanos() {
-        return phase == Phase.BROADCAST ? broadcast.wakeAtNanos() : phaseEndsAtNanos;
+        return phase == Phase.BROADCAST ? Math.min(broadcast.wakeAtNanos(), requests.wakeAtNanos()) : phaseEndsAtNanos;
     }
 
     @Override

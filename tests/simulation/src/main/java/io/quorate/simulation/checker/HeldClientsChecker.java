@@ -1,0 +1,24 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.world.CompositeListener;
+import io.quorate.simulation.world.EnsembleSettings;
+
+/// Checks the promises that let a server keep its clients while it has no leader. The history checker checks the
+/// replies and watch events on such connections.
+public final class HeldClientsChecker extends CompositeListener {
+    private final MoveChecker moves;
+
+    /// @param counters counts the covered cases
+    public HeldClientsChecker(EnsembleSettings setting, Counters counters) {
+        RoleTracker roles = new RoleTracker();
+        moves = new MoveChecker(roles, setting.failover().holdsClients() && !setting.standalone(), counters);
+        add(roles, new HoldChecker(roles, setting.failover().maxHoldMillis(), counters), moves);
+    }
+
+    /// Called for each committed txn, in order.
+    public void commit(LoggedTxn txn) {
+        moves.commit(txn);
+    }
+}

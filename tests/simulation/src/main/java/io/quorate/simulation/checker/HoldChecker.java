@@ -1,0 +1,196 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.model.OpCode;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.client.ConnectResponse;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.ConnectionId;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// I-HOLD-SILENT: a server without a leader sends its clients nothing, not even the reply to a ping. Only clients
+/// that were told of the read-only mode are served.
+///
+/// I-HOLD-BOUND: a connection is held for at most the configured time, and at most a third of its session timeout
+/// after the leader last learned of the server's sessions. It is not kept if its client has been silent for two
+/// thirds. All times are on the server's clock.
+final class HoldChecker implements SimulationListener {
+    /// An accepted connection.
+    private static final class Connection {
+        final boolean readOnly;
+        final long timeoutNanos;
+        final long openedAtNanos;
+        final Set<Integer> unansweredWrites = new HashSet<>();
+        long lastRequestNanos;
+
+        Connection(ConnectResponse response, long nowNanos) {
+            readOnly = response.readOnly();
+            timeoutNanos = TimeUnit.MILLISECONDS.toNanos(response.timeoutMillis());
+            openedAtNanos = nowNanos;
+            lastRequestNanos = nowNanos;
+        }
+    }
+
+    /// A server process.
+    private static final class Process {
+        final Map<ConnectionId, Connection> connections = new LinkedHashMap<>();
+        long nowNanos;
+        long lastServedNanos;
+
+        /// The latest time at which a leader can have learned of the sessions here.
+        long renewedNanos = Long.MIN_VALUE;
+
+        boolean leaderIsZooKeeper;
+    }
+
+    private final RoleTracker roles;
+    private final long maxHoldNanos;
+    private final Counters counters;
+
+    // Never iterated, so hash order cannot affect a run.
+    private final Map<ServerId, Process> processes = new HashMap<>();
+
+    HoldChecker(RoleTracker roles, int maxHoldMillis, Counters counters) {
+        this.roles = roles;
+        this.maxHoldNanos = TimeUnit.MILLISECONDS.toNanos(maxHoldMillis);
+        this.counters = counters;
+    }
+
+    @Override
+    public void stopped(ServerView server, String why, boolean powerLost) {
+        processes.remove(server.id());
+    }
+
+    @Override
+    public void stepped(ServerView server, Event event, List<Effect> effects) {
+        ServerId id = server.id();
+        Process process = processes.computeIfAbsent(id, _ -> new Process());
+        onEvent(process, event);
+        boolean served = roles.before(id).serving();
+        if (served) {
+            process.lastServedNanos = process.nowNanos;
+        }
+        if (roles.before(id).isLeading() || roles.now(id).isLeading()) {
+            process.renewedNanos = process.nowNanos;
+        }
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.SendToClient(ConnectionId connection, ServerMessage message)) {
+                onSent(id, process, connection, message, effects);
+            } else if (effect instanceof Effect.CloseConnection close) {
+                process.connections.remove(close.connection());
+            } else if (effect instanceof Effect.SendToPeer(var _, PeerMessage message)) {
+                onSentToPeer(process, message);
+            } else if (effect instanceof Effect.HoldEnded ended) {
+                count(ended);
+            }
+        }
+        if (!served && roles.now(id).serving()) {
+            checkKept(id, process);
+        } else if (!served && event instanceof Event.Tick) {
+            checkDeadlines(id, process);
+        }
+    }
+
+    private static void onEvent(Process process, Event event) {
+        if (event instanceof Event.Tick(long nowNanos, long _)) {
+            process.nowNanos = nowNanos;
+        } else if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
+            process.connections.remove(connection);
+        } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info)) {
+            process.leaderIsZooKeeper = info.failover() == null;
+        } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request)) {
+            Connection connection = process.connections.get(id);
+            if (connection != null) {
+                connection.lastRequestNanos = process.nowNanos;
+                if (request.op().kind() == OpCode.Kind.WRITE && !(request instanceof Request.Malformed)) {
+                    connection.unansweredWrites.add(xid);
+                }
+            }
+        }
+    }
+
+    private void onSent(ServerId server, Process process, ConnectionId id, ServerMessage message, List<Effect> effects) {
+        if (message instanceof ServerMessage.Handshake(ConnectResponse response)) {
+            // A refusal is followed by the end of the connection.
+            process.connections.put(id, new Connection(response, process.nowNanos));
+        }
+        Connection connection = process.connections.get(id);
+        if (connection == null || connection.readOnly) {
+            return;
+        }
+        if (!roles.before(server).broadcasting() && effects.stream().noneMatch(HoldChecker::beginsBroadcast)) {
+            throw new InvariantViolation(
+                    "I-HOLD-SILENT", "server %s has no leader, but sends %s on connection %s", server, message, id);
+        }
+        if (message instanceof ServerMessage.Reply reply
+                && connection.unansweredWrites.remove(reply.xid())
+                && !roles.before(server).serving()) {
+            counters.count("hold: writes answered from the new history");
+        }
+    }
+
+    private static boolean beginsBroadcast(Effect effect) {
+        return effect instanceof Effect.StateChanged(var _, String detail) && TrackedServer.isBroadcast(detail);
+    }
+
+    private void onSentToPeer(Process process, PeerMessage message) {
+        if (message instanceof PeerMessage.LearnerPing) {
+            process.renewedNanos = process.nowNanos;
+        } else if (message instanceof PeerMessage.Forward forward
+                && forward.cxid() == 0
+                && forward.request().op() == OpCode.SYNC) {
+            counters.count(process.leaderIsZooKeeper ? "hold: same ZooKeeper leader rejoined" : "hold: same leader rejoined");
+        }
+    }
+
+    private void count(Effect.HoldEnded ended) {
+        counters.count("hold ended");
+        counters.count("hold: connections kept", ended.kept());
+        counters.count("hold: connections closed", ended.closed());
+        counters.count("hold: writes sent again", ended.resentWrites());
+    }
+
+    private void checkDeadlines(ServerId server, Process process) {
+        process.connections.forEach((id, connection) -> {
+            long deadlineNanos = Math.min(
+                    process.lastServedNanos + maxHoldNanos,
+                    Math.max(process.renewedNanos, connection.openedAtNanos) + connection.timeoutNanos / 3);
+            if (!connection.readOnly && process.nowNanos > deadlineNanos) {
+                throw new InvariantViolation(
+                        "I-HOLD-BOUND",
+                        "server %s still holds connection %s at %s ns of its clock, but had to close it at %s ns",
+                        server,
+                        id,
+                        process.nowNanos,
+                        deadlineNanos);
+            }
+        });
+    }
+
+    private static void checkKept(ServerId server, Process process) {
+        process.connections.forEach((id, connection) -> {
+            long silenceNanos = process.nowNanos - connection.lastRequestNanos;
+            if (silenceNanos > connection.timeoutNanos * 2 / 3) {
+                throw new InvariantViolation(
+                        "I-HOLD-BOUND",
+                        "server %s keeps connection %s, whose client has been silent for %s ms and has left",
+                        server,
+                        id,
+                        TimeUnit.NANOSECONDS.toMillis(silenceNanos));
+            }
+        });
+    }
+}

@@ -1,6 +1,5 @@
 package io.quorate.simulation;
 
-import io.quorate.simulation.checker.HeldClientsChecker;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
@@ -9,6 +8,7 @@ import io.quorate.replica.NewSessions;
 import io.quorate.replica.Status;
 import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
+import io.quorate.simulation.checker.HeldClientsChecker;
 import io.quorate.simulation.checker.SessionEndCounter;
 import io.quorate.simulation.checker.SilenceChecker;
 import io.quorate.simulation.checker.StateChecker;

@@ -1,6 +1,5 @@
 package io.quorate.simulation.checker;
 
-import java.util.ArrayDeque;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
@@ -15,6 +14,7 @@ import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -139,7 +139,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                 boolean isLatestActivity = decision.atNanos() == clocks.getOrDefault(server.id(), 0L);
                 deadlinesByLeader
                         .getOrDefault(server.id(), new HashMap<>())
-                        .computeIfPresent(session, (_, known) -> isLatestActivity ? deadline : Math.max(known, deadline));
+                        .computeIfPresent(
+                                session, (_, known) -> isLatestActivity ? deadline : Math.max(known, deadline));
             }
         }
     }

@@ -44,8 +44,8 @@ final class HoldChecker implements SimulationListener {
         }
     }
 
-    /// A server process.
-    private static final class Process {
+    /// What is known of a server since its start.
+    private static final class Tracked {
         final Map<ConnectionId, Connection> connections = new LinkedHashMap<>();
         long nowNanos;
         long lastServedNanos;
@@ -61,7 +61,7 @@ final class HoldChecker implements SimulationListener {
     private final Counters counters;
 
     // Never iterated, so hash order cannot affect a run.
-    private final Map<ServerId, Process> processes = new HashMap<>();
+    private final Map<ServerId, Tracked> servers = new HashMap<>();
 
     HoldChecker(RoleTracker roles, int maxHoldMillis, Counters counters) {
         this.roles = roles;
@@ -71,50 +71,50 @@ final class HoldChecker implements SimulationListener {
 
     @Override
     public void stopped(ServerView server, String why, boolean powerLost) {
-        processes.remove(server.id());
+        servers.remove(server.id());
     }
 
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerId id = server.id();
-        Process process = processes.computeIfAbsent(id, _ -> new Process());
-        onEvent(process, event);
+        Tracked tracked = servers.computeIfAbsent(id, _ -> new Tracked());
+        onEvent(tracked, event);
         boolean served = roles.before(id).serving();
         if (served) {
-            process.lastServedNanos = process.nowNanos;
+            tracked.lastServedNanos = tracked.nowNanos;
         }
         if (roles.before(id).isLeading() || roles.now(id).isLeading()) {
-            process.renewedNanos = process.nowNanos;
+            tracked.renewedNanos = tracked.nowNanos;
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToClient(ConnectionId connection, ServerMessage message)) {
-                onSent(id, process, connection, message, effects);
+                onSent(id, tracked, connection, message, effects);
             } else if (effect instanceof Effect.CloseConnection close) {
-                process.connections.remove(close.connection());
+                tracked.connections.remove(close.connection());
             } else if (effect instanceof Effect.SendToPeer(var _, PeerMessage message)) {
-                onSentToPeer(process, message);
+                onSentToPeer(tracked, message);
             } else if (effect instanceof Effect.HoldEnded ended) {
                 count(ended);
             }
         }
         if (!served && roles.now(id).serving()) {
-            checkKept(id, process);
+            checkKept(id, tracked);
         } else if (!served && event instanceof Event.Tick) {
-            checkDeadlines(id, process);
+            checkDeadlines(id, tracked);
         }
     }
 
-    private static void onEvent(Process process, Event event) {
+    private static void onEvent(Tracked tracked, Event event) {
         if (event instanceof Event.Tick(long nowNanos, long _)) {
-            process.nowNanos = nowNanos;
+            tracked.nowNanos = nowNanos;
         } else if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
-            process.connections.remove(connection);
+            tracked.connections.remove(connection);
         } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info)) {
-            process.leaderIsZooKeeper = info.failover() == null;
+            tracked.leaderIsZooKeeper = info.failover() == null;
         } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request)) {
-            Connection connection = process.connections.get(id);
+            Connection connection = tracked.connections.get(id);
             if (connection != null) {
-                connection.lastRequestNanos = process.nowNanos;
+                connection.lastRequestNanos = tracked.nowNanos;
                 if (request.op().kind() == OpCode.Kind.WRITE && !(request instanceof Request.Malformed)) {
                     connection.unansweredWrites.add(xid);
                 }
@@ -122,12 +122,13 @@ final class HoldChecker implements SimulationListener {
         }
     }
 
-    private void onSent(ServerId server, Process process, ConnectionId id, ServerMessage message, List<Effect> effects) {
+    private void onSent(
+            ServerId server, Tracked tracked, ConnectionId id, ServerMessage message, List<Effect> effects) {
         if (message instanceof ServerMessage.Handshake(ConnectResponse response)) {
             // A refusal is followed by the end of the connection.
-            process.connections.put(id, new Connection(response, process.nowNanos));
+            tracked.connections.put(id, new Connection(response, tracked.nowNanos));
         }
-        Connection connection = process.connections.get(id);
+        Connection connection = tracked.connections.get(id);
         if (connection == null || connection.readOnly) {
             return;
         }
@@ -146,13 +147,14 @@ final class HoldChecker implements SimulationListener {
         return effect instanceof Effect.StateChanged(var _, String detail) && TrackedServer.isBroadcast(detail);
     }
 
-    private void onSentToPeer(Process process, PeerMessage message) {
+    private void onSentToPeer(Tracked tracked, PeerMessage message) {
         if (message instanceof PeerMessage.LearnerPing) {
-            process.renewedNanos = process.nowNanos;
+            tracked.renewedNanos = tracked.nowNanos;
         } else if (message instanceof PeerMessage.Forward forward
                 && forward.cxid() == 0
                 && forward.request().op() == OpCode.SYNC) {
-            counters.count(process.leaderIsZooKeeper ? "hold: same ZooKeeper leader rejoined" : "hold: same leader rejoined");
+            counters.count(
+                    tracked.leaderIsZooKeeper ? "hold: same ZooKeeper leader rejoined" : "hold: same leader rejoined");
         }
     }
 
@@ -163,26 +165,26 @@ final class HoldChecker implements SimulationListener {
         counters.count("hold: writes sent again", ended.resentWrites());
     }
 
-    private void checkDeadlines(ServerId server, Process process) {
-        process.connections.forEach((id, connection) -> {
+    private void checkDeadlines(ServerId server, Tracked tracked) {
+        tracked.connections.forEach((id, connection) -> {
             long deadlineNanos = Math.min(
-                    process.lastServedNanos + maxHoldNanos,
-                    Math.max(process.renewedNanos, connection.openedAtNanos) + connection.timeoutNanos / 3);
-            if (!connection.readOnly && process.nowNanos > deadlineNanos) {
+                    tracked.lastServedNanos + maxHoldNanos,
+                    Math.max(tracked.renewedNanos, connection.openedAtNanos) + connection.timeoutNanos / 3);
+            if (!connection.readOnly && tracked.nowNanos > deadlineNanos) {
                 throw new InvariantViolation(
                         "I-HOLD-BOUND",
                         "server %s still holds connection %s at %s ns of its clock, but had to close it at %s ns",
                         server,
                         id,
-                        process.nowNanos,
+                        tracked.nowNanos,
                         deadlineNanos);
             }
         });
     }
 
-    private static void checkKept(ServerId server, Process process) {
-        process.connections.forEach((id, connection) -> {
-            long silenceNanos = process.nowNanos - connection.lastRequestNanos;
+    private static void checkKept(ServerId server, Tracked tracked) {
+        tracked.connections.forEach((id, connection) -> {
+            long silenceNanos = tracked.nowNanos - connection.lastRequestNanos;
             if (silenceNanos > connection.timeoutNanos * 2 / 3) {
                 throw new InvariantViolation(
                         "I-HOLD-BOUND",

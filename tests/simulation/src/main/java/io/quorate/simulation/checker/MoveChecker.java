@@ -85,8 +85,8 @@ final class MoveChecker implements SimulationListener {
         boolean hasUnloggedMove;
     }
 
-    /// A server process.
-    private static final class Process {
+    /// What is known of a server since its start.
+    private static final class Tracked {
         final Map<ConnectionId, Connection> connections = new HashMap<>();
         Zxid applied = Zxid.ZERO;
 
@@ -102,7 +102,7 @@ final class MoveChecker implements SimulationListener {
     private final Counters counters;
 
     // Hash order cannot affect a run: nothing depends on the order of these.
-    private final Map<ServerId, Process> processes = new HashMap<>();
+    private final Map<ServerId, Tracked> servers = new HashMap<>();
     private final Map<SessionId, Session> sessions = new HashMap<>();
     private final Set<ServerId> zooKeepers = new HashSet<>();
 
@@ -115,7 +115,7 @@ final class MoveChecker implements SimulationListener {
 
     @Override
     public void started(ServerView server, Recovered recovered) {
-        processes.remove(server.id());
+        servers.remove(server.id());
         if (server.isForeign()) {
             zooKeepers.add(server.id());
         }
@@ -126,47 +126,47 @@ final class MoveChecker implements SimulationListener {
         if (!logsMoves) {
             return;
         }
-        Process process = processes.computeIfAbsent(server.id(), _ -> new Process());
-        onEvent(process, event);
+        Tracked tracked = servers.computeIfAbsent(server.id(), _ -> new Tracked());
+        onEvent(tracked, event);
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToClient(var connection, ServerMessage.Handshake(var response))) {
-                onAccepted(server.id(), process, connection, response);
+                onAccepted(server.id(), tracked, connection, response);
             } else if (effect instanceof Effect.CloseConnection close) {
-                process.connections.remove(close.connection());
+                tracked.connections.remove(close.connection());
             } else if (effect instanceof Effect.ConnectToLeader(var _, ServerId leader, long _)) {
-                process.leader = leader;
+                tracked.leader = leader;
             } else if (effect instanceof Effect.AcceptLearners(boolean open) && open) {
-                process.leader = server.id();
+                tracked.leader = server.id();
             }
         }
-        process.applied = server.tree().zxid();
+        tracked.applied = server.tree().zxid();
         if (roles.now(server.id()).serving()) {
-            process.served = process.applied;
+            tracked.served = tracked.applied;
         }
     }
 
-    private static void onEvent(Process process, Event event) {
+    private static void onEvent(Tracked tracked, Event event) {
         if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
-            process.connections.remove(connection);
+            tracked.connections.remove(connection);
         } else if (event instanceof Event.SnapshotReceived(var _, var tree)) {
-            Gap gap = new Gap(process.served, tree.zxid());
-            process.connections.values().forEach(connection -> connection.gaps.add(gap));
+            Gap gap = new Gap(tracked.served, tree.zxid());
+            tracked.connections.values().forEach(connection -> connection.gaps.add(gap));
         } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request)) {
-            Connection connection = process.connections.get(id);
+            Connection connection = tracked.connections.get(id);
             if (connection != null && request.op().kind() == OpCode.Kind.WRITE) {
                 connection.session.writes.put(xid, new Write(connection, connection.gaps.size()));
             }
         }
     }
 
-    private void onAccepted(ServerId server, Process process, ConnectionId id, ConnectResponse response) {
+    private void onAccepted(ServerId server, Tracked tracked, ConnectionId id, ConnectResponse response) {
         if (response.timeoutMillis() <= 0 || response.readOnly()) {
             return;
         }
         Session session = session(response.session());
-        Connection accepted = new Connection(server, id, session, process.applied);
-        process.connections.put(id, accepted);
-        if (zooKeepers.contains(process.leader)) {
+        Connection accepted = new Connection(server, id, session, tracked.applied);
+        tracked.connections.put(id, accepted);
+        if (zooKeepers.contains(tracked.leader)) {
             session.hasUnloggedMove |= session.current.stream().anyMatch(other -> !other.server.equals(server));
         } else if (session.global) {
             for (Connection older : session.current) {
@@ -184,7 +184,8 @@ final class MoveChecker implements SimulationListener {
     /// After an unlogged move, the former server may have regained the session with a write.
     private static void checkLogged(SessionId id, Connection older, Connection newer) {
         Session session = newer.session;
-        boolean isLogged = session.lastMove.isAfter(older.acceptedAfter) || session.lastMove.isAfter(newer.acceptedAfter);
+        boolean isLogged =
+                session.lastMove.isAfter(older.acceptedAfter) || session.lastMove.isAfter(newer.acceptedAfter);
         if (!isLogged && !older.server.equals(newer.server) && !session.hasUnloggedMove) {
             throw new InvariantViolation(
                     "I-MOVE-LOGGED",
@@ -217,7 +218,8 @@ final class MoveChecker implements SimulationListener {
     /// A closeSession is accepted through any connection.
     private static boolean changesZnodes(Txn txn) {
         return txn instanceof Txn.ZnodeTxn
-                || (txn instanceof Txn.Multi(List<Txn> members) && members.stream().noneMatch(Txn.Failed.class::isInstance));
+                || (txn instanceof Txn.Multi(List<Txn> members)
+                        && members.stream().noneMatch(Txn.Failed.class::isInstance));
     }
 
     private void checkNotLeft(LoggedTxn txn, Write write) {

@@ -2,8 +2,6 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import java.util.HashMap;
-import java.util.Map;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
@@ -14,7 +12,9 @@ import io.quorate.replica.Event;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,8 @@ final class RequestTracker implements SimulationListener {
 
     /// The operations of a txn. Call this once, when the txn is committed.
     List<Operation> operations(LoggedTxn txn) {
-        Request held = received.remove(new WriteId(txn.header().session(), txn.header().cxid()));
+        Request held =
+                received.remove(new WriteId(txn.header().session(), txn.header().cxid()));
         Request request = byZxid.getOrDefault(txn.zxid(), held);
         byZxid.headMap(txn.zxid(), true).clear();
         if (!(txn.txn() instanceof Txn.Multi(List<Txn> members))) {

@@ -1,6 +1,5 @@
 package io.quorate.simulation.client;
 
-import java.util.List;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ConnectRequest;
@@ -9,6 +8,7 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.simulation.history.ClientEvent;
 import io.quorate.simulation.world.ClientNetwork;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The client's side of one connection. Records all requests and replies.

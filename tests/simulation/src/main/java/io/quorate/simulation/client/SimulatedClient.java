@@ -1,6 +1,5 @@
 package io.quorate.simulation.client;
 
-import java.util.Arrays;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -14,6 +13,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -100,7 +100,8 @@ final class SimulatedClient implements RecordedConnection.Listener {
 
     /// Pings after a third of the timeout without a request, and leaves a server after two thirds without a reply.
     private void monitor(RecordedConnection monitored) {
-        long sincePingNanos = monitored.isOpen() ? monitored.sentNanos() : world.scheduler().nowNanos();
+        long sincePingNanos =
+                monitored.isOpen() ? monitored.sentNanos() : world.scheduler().nowNanos();
         long dueNanos = Math.min(sincePingNanos + thirdOfTimeout(), monitored.receivedNanos() + 2 * thirdOfTimeout());
         world.scheduler().at(dueNanos, () -> {
             if (line != monitored) {

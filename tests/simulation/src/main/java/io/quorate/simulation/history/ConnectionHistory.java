@@ -61,6 +61,7 @@ final class ConnectionHistory {
     private int ordinal;
     private int writes;
     private int writesCommitted;
+    private int writesRejected;
     private boolean hasFailed;
 
     /// @param linearizableReads whether every read must be as fresh as a read after a sync
@@ -118,6 +119,15 @@ final class ConnectionHistory {
 
     void writeCommitted() {
         writesCommitted++;
+    }
+
+    /// The number of writes up to the last one of which a copy was rejected.
+    int writesRejected() {
+        return writesRejected;
+    }
+
+    void markRejected(Operation write) {
+        writesRejected = Math.max(writesRejected, write.writeNumber() + 1);
     }
 
     // ---- requests

@@ -67,8 +67,7 @@ final class SessionHistory {
 
     /// Called for each committed txn of this session.
     ///
-    /// @return the client's request; null if the ensemble itself created, moved or closed the session, or rejected a
-    ///     late copy
+    /// @return the client's request; null for a rejected late copy, and for a txn without a request
     @Nullable
     Operation committed(CommittedTxns.Commit commit) {
         if (commit.txn() instanceof Txn.CloseSession) {
@@ -87,6 +86,7 @@ final class SessionHistory {
         }
         CommittedTxns.Commit former = write.commit();
         if (lateCopies && isRejectedCopy(commit, former != null)) {
+            write.connectionHistory().markRejected(write);
             return null;
         }
         if (former != null) {
@@ -110,7 +110,10 @@ final class SessionHistory {
 
     private static void checkFifo(Operation write, CommittedTxns.Commit commit) {
         int expected = write.connectionHistory().writesCommitted();
-        if (write.writeNumber() != expected) {
+        // A closeSession is accepted through any link, also after writes that were rejected there.
+        boolean followsRejected = write.request().op() == OpCode.CLOSE_SESSION
+                && write.writeNumber() == write.connectionHistory().writesRejected();
+        if (write.writeNumber() != expected && !(followsRejected && write.writeNumber() > expected)) {
             throw new InvariantViolation(
                     "I-FIFO",
                     "%s became txn %s as write %s of its connection, but only %s earlier writes are committed",

@@ -43,14 +43,16 @@ final class ClientLoad {
 
     private static void addAround(long faultMillis, PlanBuilder builder, RandomGenerator random) {
         EnsembleSettings setting = builder.setting();
-        long writeMillis = TimeUnit.MICROSECONDS.toMillis((long) HOPS * setting.latencyMicros() + setting.flushMicros());
+        long writeMillis =
+                TimeUnit.MICROSECONDS.toMillis((long) HOPS * setting.latencyMicros() + setting.flushMicros());
         for (int client = 1; client <= builder.clients(); client++) {
             int what = random.nextInt(12);
             if (what < 5) {
                 long atMillis = faultMillis - random.nextLong(writeMillis + 2);
                 builder.add(Math.max(0, atMillis), ActionType.PIPELINE, client, random.nextLong());
             } else if (what < 6) {
-                builder.add(faultMillis + random.nextInt(ELECTION_MILLIS), ActionType.PIPELINE, client, random.nextLong());
+                builder.add(
+                        faultMillis + random.nextInt(ELECTION_MILLIS), ActionType.PIPELINE, client, random.nextLong());
             } else if (what < 7) {
                 long atMillis = faultMillis - random.nextLong(4 * writeMillis + 4);
                 builder.add(Math.max(0, atMillis), ActionType.ABANDON, client, random.nextLong());

@@ -106,7 +106,7 @@ final class ModelBroadcast {
         switch (message) {
             case PeerMessage.LearnerPing(Zxid _, Map<SessionId, Integer> touched) -> {
                 learner.pingReplies++;
-                touched.keySet().forEach(session -> sessions.touch(session, server.nowMillis()));
+                touched.keySet().forEach(this::touch);
             }
             case PeerMessage.Revalidate(SessionId session, int _) -> {
                 boolean valid = sessions.claim(session, learner.link, server.nowMillis());
@@ -119,6 +119,10 @@ final class ModelBroadcast {
                     PeerMessage.Ack _,
                     PeerMessage.Unrecognized _ -> throw Invariant.violation("%s is handled elsewhere", message);
         }
+    }
+
+    void touch(SessionId session) {
+        sessions.touch(session, server.nowMillis());
     }
 
     private void forwarded(ModelLearner learner, PeerMessage.Forward forward) {

@@ -135,6 +135,9 @@ final class ModelLeader implements ModelRole {
             }
             case PeerMessage.Revalidate _, PeerMessage.Forward _ -> {
                 if (phase == Phase.BROADCAST) {
+                    if (message instanceof PeerMessage.Revalidate revalidate) {
+                        broadcast.touch(revalidate.session());
+                    }
                     requests.add(learner, message);
                 }
             }

@@ -54,7 +54,8 @@ final class ModelRequestQueue {
     void onLinkLost(ModelLearner learner) {
         Stall stall = stalls.get(learner);
         if (stall != null) {
-            stall.endsAtNanos = server.nowNanos() + server.ticksNanos(server.setting().syncLimitTicks());
+            stall.endsAtNanos =
+                    server.nowNanos() + server.ticksNanos(server.setting().syncLimitTicks());
         }
     }
 
@@ -83,6 +84,9 @@ final class ModelRequestQueue {
     }
 
     long wakeAtNanos() {
-        return stalls.values().stream().mapToLong(stall -> stall.endsAtNanos).min().orElse(Long.MAX_VALUE);
+        return stalls.values().stream()
+                .mapToLong(stall -> stall.endsAtNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 }

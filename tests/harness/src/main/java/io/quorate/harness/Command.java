@@ -29,13 +29,18 @@ public final class Command {
 
     /// A copy that runs after a shell command such as `ulimit -f 100`.
     public Command withLimits(String limits) {
-        var all = new ArrayList<>(List.of("bash", "-c", limits + " && exec \"$@\"", "bash"));
+        return through(List.of("bash", "-c", limits + " && exec \"$@\"", "bash"));
+    }
+
+    /// A copy that is started by another program, which gets this command as its last arguments.
+    Command through(List<String> launcher) {
+        var all = new ArrayList<>(launcher);
         all.addAll(arguments);
-        var limited = new Command(List.copyOf(all));
-        limited.environment.putAll(environment);
-        limited.directory = directory;
-        limited.input = input;
-        return limited;
+        var copy = new Command(List.copyOf(all));
+        copy.environment.putAll(environment);
+        copy.directory = directory;
+        copy.input = input;
+        return copy;
     }
 
     /// @param out standard output

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,10 +57,13 @@ public final class BenchmarkMain implements Callable<Integer> {
             names = "--against",
             paramLabel = "SERVER",
             split = ",",
-            description = "The servers to compare with: apache, floor (a minimal server that only replies), or a"
-                    + " directory with another checkout or an unpacked distribution of Quorate"
-                    + " (default: apache,floor).")
-    private List<String> against = List.of("apache", "floor");
+            description = "The servers to compare with: apache, floor (a minimal server that only replies), etcd (only"
+                    + " for the failover-* workloads), or a directory with another checkout or an unpacked distribution"
+                    + " of Quorate (default: apache,floor,etcd).")
+    private List<String> against = List.of("apache", "floor", "etcd");
+
+    @Option(names = "--etcd", paramLabel = "FILE", description = "The etcd program (default: etcd on the PATH).")
+    private @Nullable Path etcdProgram;
 
     @Option(
             names = "--with",
@@ -161,7 +165,9 @@ public final class BenchmarkMain implements Callable<Integer> {
                 return writePagesFromFiles(other);
             }
             checkPorts();
-            return run(workloads, timing(), other) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+            return run(workloads, timing(), etcd(workloads), other)
+                    ? CommandLine.ExitCode.OK
+                    : CommandLine.ExitCode.SOFTWARE;
         } catch (InvalidOption e) {
             System.err.println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
@@ -224,6 +230,30 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
     }
 
+    /// Empty if etcd is not wanted or not installed.
+    private Optional<ServerUnderTest.Etcd> etcd(List<Workload> workloads) throws InvalidOption {
+        if (etcdProgram != null && !(Files.isRegularFile(etcdProgram) && Files.isExecutable(etcdProgram))) {
+            throw new InvalidOption(
+                    "--etcd: " + etcdProgram + " is not a program; expected a file such as /usr/bin/etcd.");
+        }
+        // etcd has none of the settings of a variant.
+        if (!against.contains(ServerUnderTest.Etcd.NAME)
+                || !variants.isEmpty()
+                || workloads.stream().noneMatch(Workload::supportsEtcd)) {
+            return Optional.empty();
+        }
+        Optional<ServerUnderTest.Etcd> found = etcdProgram == null
+                ? ServerUnderTest.Etcd.find(System.getenv().getOrDefault("PATH", ""))
+                : Optional.of(new ServerUnderTest.Etcd(etcdProgram.toAbsolutePath()));
+        if (found.isEmpty()) {
+            System.err.println("""
+                    etcd is not on the PATH, so this run leaves it out. To include it, do one of these:
+                      apt-get install etcd-server
+                      micromamba create -p DIR -c conda-forge etcd, and pass --etcd DIR/bin/etcd""");
+        }
+        return found;
+    }
+
     private static RunResult read(String option, Path file) throws InvalidOption {
         if (!Files.isRegularFile(file)) {
             throw new InvalidOption(option + ": there is no file " + file + ".");
@@ -248,7 +278,9 @@ public final class BenchmarkMain implements Callable<Integer> {
         return page == null ? results.resolve("page") : page;
     }
 
-    private boolean run(List<Workload> workloads, Run.Timing timing, @Nullable RunResult other) throws IOException {
+    private boolean run(
+            List<Workload> workloads, Run.Timing timing, Optional<ServerUnderTest.Etcd> etcd, @Nullable RunResult other)
+            throws IOException {
         Path directory = data.toAbsolutePath()
                 .resolve("benchmark-" + ProcessHandle.current().pid());
         try (var processes = new ServerProcesses(directory, ports.getFirst(), ports.getLast())) {
@@ -256,7 +288,7 @@ public final class BenchmarkMain implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(processes::close));
             RunConditions conditions = RunConditions.now(directory, ServerUnderTest.userOptions(), timing.options());
             Instant started = Instant.now();
-            List<Deployment> deployments = plain(processes).stream()
+            List<Deployment> deployments = Stream.concat(plain(processes).stream(), etcd.stream())
                     .flatMap(candidate -> Stream.concat(
                             Stream.of(candidate),
                             variants.stream().flatMap(variant -> Variants.of(candidate, variant).stream())))

@@ -58,7 +58,10 @@ final class Overview {
             new Line("three servers: writes at half load", "ensemble-set-30x20-paced", LATENCY));
 
     private static final List<Line> OPERATION = List.of(
-            new Line("failover: kill -9 of the leader to the first write, ms", "failover", List.of(Quantity.TIME)),
+            new Line(
+                    "failover: kill -9 of the leader to a new client's first write, ms",
+                    "failover",
+                    List.of(Quantity.TIME)),
             new Line("restart with a million znodes, ms", "restart", List.of(Quantity.TIME)),
             new Line("restart with ten million znodes, ms", "restart-10000000", List.of(Quantity.TIME)),
             new Line("heap per znode, bytes", "heap-znode", List.of(Quantity.HEAP)),
@@ -110,11 +113,12 @@ final class Overview {
         this.summary = summary;
         this.origin = origin;
         candidates = summary.candidates().stream()
-                .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
+                .filter(candidate ->
+                        !candidate.equals(ServerUnderTest.Floor.NAME) && !candidate.equals(ServerUnderTest.Etcd.NAME))
                 .toList();
     }
 
-    /// The servers other than the floor.
+    /// The servers other than the floor, and than etcd, which is only in the {@link FailoverTable}.
     List<String> candidates() {
         return candidates;
     }
@@ -161,6 +165,7 @@ final class Overview {
                         One request at a time; in the last row, 30 clients write at half of the slower server's throughput.
 
                         """, List.of(", median ms", ", p99.9 ms"), LATENCY_LINES)
+                + FailoverTable.of(summary, origin)
                 + table("Failover, restart and memory", "", List.of(""), OPERATION)
                 + table(
                         "Rolling restart",

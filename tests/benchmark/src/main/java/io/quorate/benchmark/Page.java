@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ final class Page {
                 .map(this::lastRunOf)
                 .distinct()
                 .sorted()
-                .map(index -> "run " + (index + 1) + apacheOf(runs.get(index)))
+                .map(index -> "run " + (index + 1) + versionsOf(runs.get(index)))
                 .collect(Collectors.joining(", ", "\nFrom ", ".\n"));
     }
 
@@ -88,9 +89,15 @@ final class Page {
                 .orElseThrow();
     }
 
-    private static String apacheOf(RunResult run) {
-        String version = run.conditions().versions().getOrDefault(ServerUnderTest.Apache.NAME, "");
-        return version.isEmpty() ? "" : " (ZooKeeper " + version.split("-", 2)[0] + ")";
+    private static String versionsOf(RunResult run) {
+        var versions = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        for (String other : List.of(ServerUnderTest.Apache.NAME, ServerUnderTest.Etcd.NAME)) {
+            String version = run.conditions().versions().getOrDefault(other, "");
+            if (!version.isEmpty()) {
+                versions.add(Summary.displayName(other) + " " + version.split("-", 2)[0]);
+            }
+        }
+        return versions.toString();
     }
 
     private String all() {
@@ -113,7 +120,7 @@ final class Page {
         }
         for (Quantity quantity : Quantity.values()) {
             List<Summary.Row> rows = summary.rows().stream()
-                    .filter(row -> row.quantity() == quantity && hasNonZeroValue(row))
+                    .filter(row -> row.quantity() == quantity && (quantity.isCount() || hasNonZeroValue(row)))
                     .toList();
             if (!rows.isEmpty()) {
                 text.append("\n## ").append(quantity.heading()).append("\n\n").append(table(rows));
@@ -136,23 +143,27 @@ final class Page {
     }
 
     private String table(List<Summary.Row> rows) {
-        List<String> compared = summary.candidates().stream()
+        // Only a few workloads run on etcd.
+        List<String> candidates = summary.candidates().stream()
+                .filter(candidate -> !candidate.equals(ServerUnderTest.Etcd.NAME)
+                        || rows.stream().anyMatch(row -> row.cells().containsKey(candidate)))
+                .toList();
+        List<String> compared = candidates.stream()
                 .skip(1)
                 .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
                 .toList();
         var table = new StringBuilder("| work |");
-        summary.candidates().forEach(candidate -> cell(table, Summary.displayName(candidate)));
+        candidates.forEach(candidate -> cell(table, Summary.displayName(candidate)));
         for (String other : compared) {
             cell(table, "to " + Summary.displayName(other));
             table.append(earlier == null ? "" : " earlier |");
         }
-        table.append(" goal |\n| --- |")
-                .append(" ---: |".repeat(summary.candidates().size()));
+        table.append(" goal |\n| --- |").append(" ---: |".repeat(candidates.size()));
         table.append(" --- |".repeat(compared.size() * (earlier == null ? 1 : 2) + 1))
                 .append('\n');
         for (Summary.Row row : rows) {
             table.append("| ").append(row.workload().description()).append(" |");
-            for (String candidate : summary.candidates()) {
+            for (String candidate : candidates) {
                 cell(table, row.medianText(candidate));
             }
             for (String other : compared) {

@@ -1,8 +1,10 @@
 package io.quorate.benchmark;
 
 import io.quorate.benchmark.ensemble.EnsembleFailure;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Deployment;
 import io.quorate.benchmark.workload.Outcome;
+import io.quorate.benchmark.workload.Quantity;
 import io.quorate.benchmark.workload.Workload;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -58,9 +60,16 @@ final class Run {
     }
 
     private void takeTurns(Workload workload) throws IOException {
-        var turns = new ArrayList<>(deployments.stream()
-                .filter(deployment -> workload.supports(deployment.candidate()))
-                .toList());
+        var turns = new ArrayList<Deployment>();
+        for (Deployment deployment : deployments) {
+            boolean isEtcd = deployment.candidate() instanceof ServerUnderTest.Etcd;
+            if (isEtcd ? workload.supportsEtcd() : workload.supports(deployment.candidate())) {
+                turns.add(deployment);
+            } else if (isEtcd) {
+                // Otherwise it would run beside all later workloads.
+                deployment.discard();
+            }
+        }
         for (int round = 0; round <= Math.min(timing.rounds(), workload.maxRounds()); round++) {
             for (Deployment deployment : turns) {
                 runRound(deployment, workload, round);
@@ -93,9 +102,9 @@ final class Run {
                 "  round %-2d %-10s",
                 round, Summary.displayName(deployment.candidate().name())));
         outcome.figures().entrySet().stream()
-                .limit(2)
-                .forEach(figure ->
-                        line.append(String.format(" %12s %s", Summary.number(figure.getValue()), figure.getKey())));
+                .limit(outcome.figures().containsKey(Quantity.FAILED_WRITES) ? 3 : 2)
+                .forEach(figure -> line.append(String.format(
+                        " %12s %s", Summary.number(figure.getValue(), figure.getKey()), figure.getKey())));
         progress.println(line);
         if (!outcome.errors().isEmpty()) {
             progress.println("  errors: " + outcome.errors());

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ record Summary(List<String> candidates, List<Row> rows) {
         /// The server's median. Empty if the server did not run the workload.
         String medianText(String candidate) {
             Cell cell = cells.get(candidate);
-            return cell == null ? "" : number(cell.value().median());
+            return cell == null ? "" : number(cell.value().median(), quantity);
         }
 
         /// The first server's ratio to this server. Empty if either did not run the workload.
@@ -44,8 +45,19 @@ record Summary(List<String> candidates, List<Row> rows) {
 
         /// The goal and whether it was met. Empty if there is no goal, or its reference server was not measured.
         String goalText() {
-            if (goal == null) {
+            Optional<Boolean> met = meetsGoal();
+            if (goal == null || met.isEmpty()) {
                 return "";
+            }
+            return number(goal.value(), quantity)
+                    + (goal.baseline() == Goal.Baseline.FLOOR ? " to floor" : "")
+                    + (met.get() ? " met" : " missed");
+        }
+
+        /// Empty if there is no goal, or its reference server was not measured.
+        Optional<Boolean> meetsGoal() {
+            if (goal == null) {
+                return Optional.empty();
             }
             Cell cell = switch (goal.baseline()) {
                 case APACHE -> cells.get(ServerUnderTest.Apache.NAME);
@@ -53,13 +65,10 @@ record Summary(List<String> candidates, List<Row> rows) {
                 case ABSOLUTE -> cells.values().iterator().next();
             };
             if (cell == null) {
-                return "";
+                return Optional.empty();
             }
             double reached = (goal.baseline() == Goal.Baseline.ABSOLUTE ? cell.value() : cell.ratio()).median();
-            boolean met = quantity.moreIsBetter() ? reached >= goal.value() : reached <= goal.value();
-            return number(goal.value())
-                    + (goal.baseline() == Goal.Baseline.FLOOR ? " to floor" : "")
-                    + (met ? " met" : " missed");
+            return Optional.of(quantity.moreIsBetter() ? reached >= goal.value() : reached <= goal.value());
         }
     }
 
@@ -161,6 +170,10 @@ record Summary(List<String> candidates, List<Row> rows) {
         return Double.isFinite(spread.median()) && Double.isFinite(spread.min()) && Double.isFinite(spread.max())
                 ? number(spread.median()) + " (" + number(spread.min()) + " to " + number(spread.max()) + ")"
                 : "";
+    }
+
+    static String number(double value, Quantity quantity) {
+        return quantity.isCount() && value == Math.rint(value) ? Long.toString((long) value) : number(value);
     }
 
     /// At least three significant digits; more would be noise.

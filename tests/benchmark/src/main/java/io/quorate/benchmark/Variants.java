@@ -57,7 +57,7 @@ final class Variants {
                 settings.stream().anyMatch(setting -> QUORATE_ONLY.contains(setting.split("=", 2)[0]))
                         ? Optional.empty()
                         : Optional.of(new ServerUnderTest.Apache(name, apache.libraries(), settings));
-            case ServerUnderTest.Floor _ -> Optional.empty();
+            case ServerUnderTest.Floor _, ServerUnderTest.Etcd _ -> Optional.empty();
         };
     }
 }

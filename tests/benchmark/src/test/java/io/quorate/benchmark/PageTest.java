@@ -138,6 +138,36 @@ final class PageTest {
                 .doesNotContain("NaN", "Infinity");
     }
 
+    private static Sample failover(String candidate, int round, double cutOff, double longestMillis) {
+        var figures = Map.of(
+                Quantity.CUT_OFF, cutOff, Quantity.FAILED_WRITES, 4 * cutOff, Quantity.LONGEST_WRITE, longestMillis);
+        return new Sample(candidate, workload("failover-killed"), round, new Outcome(figures, Map.of()));
+    }
+
+    @Test
+    void changesOfLeaderShowTheWorstRoundAndAreTheOnlyTableWithEtcd(@TempDir Path directory) throws Exception {
+        var samples = new ArrayList<Sample>();
+        for (int round = 1; round <= 3; round++) {
+            samples.add(failover("Quorate", round, 0, 100 * round));
+            samples.add(failover("Apache", round, 8, 1000 * round));
+            samples.add(failover("etcd", round, 0, 1500));
+        }
+        samples.add(sample("Quorate", workload("get-50x20"), 200));
+        samples.add(sample("Apache", workload("get-50x20"), 100));
+        RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "Apache", "etcd"), samples));
+
+        assertThat(Page.write(directory, List.of(stored), null))
+                .content()
+                .contains(
+                        "| is killed | Quorate | 0 (0) | 0 (0) | 200 (300) | 0 / 0 / 250 met |",
+                        "|  | ZooKeeper | 8 (8) | 32 (32) | 2,000 (3,000) |  |",
+                        "|  | etcd | 0 (0) | 0 (0) | 1,500 (1,500) |  |")
+                .doesNotContain("etcd, ops/s", "is frozen");
+        assertThat(directory.resolve("performance-all.md"))
+                .content()
+                .containsSubsequence("| work | Quorate | ZooKeeper | to ZooKeeper | goal |", "| 0 | 8 | 0 |", "0 met");
+    }
+
     @Test
     void theLastRunOfAWorkloadWins(@TempDir Path directory) throws Exception {
         List<String> candidates = List.of("Quorate");

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -68,10 +69,9 @@ public final class Ensemble {
 
     /// Starts each stopped server on its existing data. Does not wait.
     public void launch() throws IOException {
-        List<String> jvmOptions = spec.isFarApart() ? List.of(EmulatedWan.HOSTS_OPTION) : List.of();
         for (Server server : servers) {
             if (!server.isRunning()) {
-                server.start(candidate.server(server.files, spec.heapMegabytes(), jvmOptions), serverProcesses);
+                server.start(serverProcesses);
             }
         }
     }
@@ -97,11 +97,43 @@ public final class Ensemble {
                 .toList();
     }
 
+    /// Lets one server fail, until {@link #repair}. Does not wait for the consequences.
+    public void inflict(Fault fault, Endpoint victim) throws IOException {
+        Server server = at(victim);
+        switch (fault) {
+            case STOPPED -> server.stop();
+            case KILLED -> server.kill();
+            case FROZEN -> server.freeze();
+            case PARTITIONED ->
+                Objects.requireNonNull(layout.network, "the ensemble has no proxies")
+                        .isolate(server.files.id());
+            case DISK_HANGS -> {
+                if (!spec.faultyDisks()) {
+                    throw new IllegalStateException("the ensemble has no faulty disks");
+                }
+                server.disk.hang();
+            }
+        }
+    }
+
+    /// Kills a server, ends its fault, and starts it again. Waits until all servers serve.
+    public void repair(Endpoint victim) throws IOException {
+        Server server = at(victim);
+        server.kill();
+        server.awaitExit(serverProcesses);
+        server.disk.resume();
+        if (layout.network != null) {
+            layout.network.heal();
+        }
+        launch();
+        roles();
+    }
+
     /// The bytes that the other servers have sent to this one so far; 0 unless they are far apart.
     public long bytesTo(Endpoint server) {
-        return layout.network == null
-                ? 0
-                : layout.network.bytesTo(at(server).files.id());
+        return layout.network instanceof EmulatedWan wan
+                ? wan.bytesTo(at(server).files.id())
+                : 0;
     }
 
     private Server at(Endpoint endpoint) {
@@ -145,7 +177,8 @@ public final class Ensemble {
         try {
             roles = Eventually.yields(candidate.name() + " serves", SERVING_TIMEOUT, POLL_MILLIS, () -> {
                 List<Role> serving = servers.stream()
-                        .flatMap(server -> Srvr.ask(server.clientPort).map(srvr -> new Role(server, srvr)).stream())
+                        .flatMap(
+                                server -> candidate.ask(server.clientPort).map(srvr -> new Role(server, srvr)).stream())
                         .toList();
                 boolean ready = serving.size() == servers.size()
                         && serving.stream().filter(Role::leads).count() == 1;

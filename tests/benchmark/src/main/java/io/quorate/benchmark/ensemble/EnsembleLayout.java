@@ -2,14 +2,19 @@ package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.TlsKeys;
+import io.quorate.harness.Command;
+import io.quorate.harness.FaultyDisk;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /// The ports, configuration files and network of a new ensemble.
@@ -27,22 +32,30 @@ final class EnsembleLayout {
 
     final List<Server> servers = new ArrayList<>();
 
-    /// Null unless the servers are far apart.
-    final @Nullable EmulatedWan network;
+    /// Null if the servers connect to each other directly.
+    final @Nullable Network network;
 
+    private final ServerUnderTest candidate;
+    private final EnsembleSpec spec;
     private final ServerProcesses processes;
     private final Path directory;
     private final List<Integer> ports = new ArrayList<>();
 
     EnsembleLayout(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses processes) throws IOException {
+        this.candidate = candidate;
+        this.spec = spec;
         this.processes = processes;
         directory = processes.newPath(candidate.name());
+        network = candidate instanceof ServerUnderTest.Etcd ? addEtcdMembers() : addServers();
+    }
+
+    private @Nullable Network addServers() throws IOException {
         // Servers that are far apart have different addresses and the same ports.
         List<Integer> shared = spec.isFarApart() ? List.of(newPort(), newPort()) : List.of();
-        network = spec.isFarApart() ? new EmulatedWan(spec.servers(), spec.distance(), shared) : null;
+        EmulatedWan wan = spec.isFarApart() ? new EmulatedWan(spec.servers(), spec.distance(), shared) : null;
         var lines = new ArrayList<>(SETTINGS);
         for (int id = 1; id <= spec.servers() && spec.servers() > 1; id++) {
-            String line = network == null
+            String line = wan == null
                     ? ServerFiles.serverLine(id, HOST, newPort(), newPort())
                     : ServerFiles.serverLine(id, EmulatedWan.host(id), shared.getFirst(), shared.getLast());
             lines.add(line + (id > spec.servers() - spec.observers() ? ":observer" : ""));
@@ -51,14 +64,55 @@ final class EnsembleLayout {
             lines.add("snapCount=1000000000");
         }
         for (int id = 1; id <= spec.servers(); id++) {
-            servers.add(configure(new ServerFiles(id, directory.resolve("server-" + id)), lines, candidate));
+            configure(files(id), lines, wan);
         }
+        return wan;
     }
 
-    private Server configure(ServerFiles files, List<String> common, ServerUnderTest candidate) throws IOException {
+    private ServerFiles files(int id) throws IOException {
+        return new ServerFiles(id, Files.createDirectories(directory.resolve("server-" + id)));
+    }
+
+    /// Sets only names and addresses.
+    private @Nullable Network addEtcdMembers() throws IOException {
+        EtcdNetwork proxies = spec.isFarApart() ? new EtcdNetwork() : null;
+        var listening = new ArrayList<String>();
+        var advertised = new ArrayList<String>();
+        var cluster = new StringJoiner(",");
+        for (int id = 1; id <= spec.servers(); id++) {
+            int port = newPort();
+            int advertisedPort = proxies == null ? port : newPort();
+            if (proxies != null) {
+                proxies.add(local(advertisedPort), local(port));
+            }
+            listening.add(url(port));
+            advertised.add(url(advertisedPort));
+            cluster.add("server-" + id + "=" + url(advertisedPort));
+        }
+        for (int id = 1; id <= spec.servers(); id++) {
+            int clientPort = newPort();
+            List<String> options = List.of(
+                    "--name=server-" + id,
+                    "--listen-client-urls=" + url(clientPort),
+                    "--advertise-client-urls=" + url(clientPort),
+                    "--listen-peer-urls=" + listening.get(id - 1),
+                    "--initial-advertise-peer-urls=" + advertised.get(id - 1),
+                    "--initial-cluster=" + cluster);
+            add(files(id), clientPort, Endpoint.plain(local(clientPort)), options);
+        }
+        return proxies;
+    }
+
+    private static String url(int port) {
+        return "http://" + HOST + ":" + port;
+    }
+
+    private void configure(ServerFiles files, List<String> common, @Nullable EmulatedWan wan) throws IOException {
         var lines = new ArrayList<>(common);
         int clientPort = newPort();
         lines.add("clientPort=" + clientPort);
+        // Otherwise all servers of Quorate would compete for port 8080.
+        lines.add("admin.serverPort=" + newPort());
         Endpoint clients = Endpoint.plain(local(clientPort));
         for (String setting : candidate.settings()) {
             if (setting.equals("secureClientPort")) {
@@ -76,13 +130,24 @@ final class EnsembleLayout {
             }
         }
         files.write(files.directory().resolve("data"), lines);
-        if (network != null) {
-            network.writeHosts(files);
+        if (wan != null) {
+            wan.writeHosts(files);
         }
-        return new Server(files, clientPort, clients);
+        add(files, clientPort, clients, wan == null ? List.of() : List.of(EmulatedWan.HOSTS_OPTION));
     }
 
-    private static InetSocketAddress local(int port) {
+    private void add(ServerFiles files, int clientPort, Endpoint clients, List<String> options) throws IOException {
+        Command command = candidate.server(files, spec.heapMegabytes(), options);
+        var disk = new FaultyDisk(files.directory());
+        try {
+            servers.add(new Server(
+                    files, clientPort, clients, spec.faultyDisks() ? disk.launching(command) : command, disk));
+        } catch (UncheckedIOException | AssertionError e) {
+            throw new EnsembleFailure("a hanging disk needs Linux and gcc (Debian: gcc libc6-dev): " + e.getMessage());
+        }
+    }
+
+    static InetSocketAddress local(int port) {
         return new InetSocketAddress(InetAddress.ofLiteral(HOST), port);
     }
 

@@ -8,8 +8,15 @@ package io.quorate.benchmark.ensemble;
 /// @param znodes the number of znodes to create before the workload
 /// @param distance the network between any two servers
 /// @param snapshots whether the servers take snapshots
+/// @param faultyDisks whether a server's disk can be made to hang
 public record EnsembleSpec(
-        int servers, int observers, int heapMegabytes, int znodes, Distance distance, boolean snapshots) {
+        int servers,
+        int observers,
+        int heapMegabytes,
+        int znodes,
+        Distance distance,
+        boolean snapshots,
+        boolean faultyDisks) {
     /// The default of Quorate's and ZooKeeper's start scripts.
     private static final int DEFAULT_HEAP_MEGABYTES = 1000;
 
@@ -22,13 +29,16 @@ public record EnsembleSpec(
     /// Servers that mostly wait for the network need little heap.
     private static final int FAR_HEAP_MEGABYTES = 300;
 
+    /// Too fast to be a limit.
+    private static final Distance PROXIED = new Distance(0, 10_000);
+
     private static EnsembleSpec local(int servers) {
-        return new EnsembleSpec(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true);
+        return new EnsembleSpec(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true, false);
     }
 
     /// Five servers.
     public static EnsembleSpec farApart(int observers, Distance distance) {
-        return new EnsembleSpec(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true);
+        return new EnsembleSpec(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true, false);
     }
 
     public boolean isFarApart() {
@@ -47,16 +57,26 @@ public record EnsembleSpec(
     /// A copy with this many znodes, and a heap that is large enough for them.
     public EnsembleSpec sizedFor(int count) {
         int needed = (int) (((long) count * HEAP_BYTES_PER_ZNODE) >> 20);
-        return new EnsembleSpec(servers, observers, DEFAULT_HEAP_MEGABYTES + needed, count, distance, snapshots);
+        return new EnsembleSpec(
+                servers, observers, DEFAULT_HEAP_MEGABYTES + needed, count, distance, snapshots, faultyDisks);
     }
 
     /// A copy with this many znodes and the same heap.
     public EnsembleSpec withZnodes(int count) {
-        return new EnsembleSpec(servers, observers, heapMegabytes, count, distance, snapshots);
+        return new EnsembleSpec(servers, observers, heapMegabytes, count, distance, snapshots, faultyDisks);
     }
 
     public EnsembleSpec withoutSnapshots() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, false);
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, false, faultyDisks);
+    }
+
+    /// A copy with proxies between the servers, which count or stop the traffic but do not delay it.
+    public EnsembleSpec withProxies() {
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, PROXIED, snapshots, faultyDisks);
+    }
+
+    EnsembleSpec withFaultyDisks() {
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, snapshots, true);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.harness.Command;
+import io.quorate.harness.FaultyDisk;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,20 +19,39 @@ final class Server {
     /// Where the benchmark's clients connect.
     final Endpoint clients;
 
+    /// Has an effect only if the ensemble has faulty disks.
+    final FaultyDisk disk;
+
+    private final Command command;
     private @Nullable Process process;
     private @Nullable JvmMonitor jvmMonitor;
     private boolean killed;
 
-    Server(ServerFiles files, int clientPort, Endpoint clients) {
+    Server(ServerFiles files, int clientPort, Endpoint clients, Command command, FaultyDisk disk) {
         this.files = files;
         this.clientPort = clientPort;
         this.clients = clients;
+        this.command = command;
+        this.disk = disk;
     }
 
-    void start(Command command, ServerProcesses processes) throws IOException {
+    void start(ServerProcesses processes) throws IOException {
         awaitExit(processes);
         killed = false;
         process = processes.start(command.in(files.directory()), files.log());
+    }
+
+    /// Sends SIGTERM and does not wait.
+    void stop() {
+        process().destroy();
+    }
+
+    /// Sends SIGSTOP.
+    void freeze() {
+        String _ = Command.of("bash", "-c", "kill -STOP " + process().pid())
+                .in(files.directory())
+                .run()
+                .succeeded();
     }
 
     /// Sends SIGKILL and does not wait.

@@ -1,8 +1,12 @@
 package io.quorate.benchmark.ensemble;
 
+import io.quorate.benchmark.load.Endpoint;
+import io.quorate.benchmark.load.EtcdGateway;
 import io.quorate.harness.Command;
+import io.quorate.harness.Mode;
 import io.quorate.harness.ProcessReaper;
 import io.quorate.harness.ServerFiles;
+import io.quorate.harness.Srvr;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One of the server implementations that are compared. Each runs with the JVM options of its own start script, plus
+/// One of the server implementations that are compared. Each JVM runs with the options of its own start script, plus
 /// the user's `SERVER_JVMFLAGS` and `JVMFLAGS`.
 public sealed interface ServerUnderTest {
     String name();
@@ -25,8 +30,13 @@ public sealed interface ServerUnderTest {
 
     /// The command that starts a server. It must run in the server's directory.
     ///
-    /// @param jvmOptions additional options without blanks
-    Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) throws IOException;
+    /// @param options additional options without blanks, for the JVM or for etcd
+    Command server(ServerFiles files, int heapMegabytes, List<String> options) throws IOException;
+
+    /// The role and the version of the server with this client port. Empty unless it is serving.
+    default Optional<Srvr> ask(int clientPort) {
+        return Srvr.ask(clientPort);
+    }
 
     /// A build of Quorate, started by its own script.
     ///
@@ -92,6 +102,48 @@ public sealed interface ServerUnderTest {
         public Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) {
             String main = "io.quorate.benchmark.floor.FloorMain";
             return java(List.of("-XX:+UseSerialGC"), jvmOptions, classPath, main, files);
+        }
+    }
+
+    /// etcd, which only the workloads with a failing leader support.
+    record Etcd(Path program) implements ServerUnderTest {
+        public static final String NAME = "etcd";
+
+        /// @param path directories, as in the variable `PATH`
+        public static Optional<Etcd> find(String path) {
+            return Stream.of(path.split(File.pathSeparator, -1))
+                    .map(directory -> Path.of(directory, NAME).toAbsolutePath())
+                    .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                    .map(Etcd::new)
+                    .findFirst();
+        }
+
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public Command server(ServerFiles files, int heapMegabytes, List<String> options) {
+            // The token can be any text, so it carries the marker.
+            var command = new ArrayList<>(
+                    List.of(program.toString(), "--data-dir=data", "--initial-cluster-token=" + ProcessReaper.MARKER));
+            command.addAll(options);
+            return Command.of(command);
+        }
+
+        @Override
+        public Optional<Srvr> ask(int clientPort) {
+            try (var gateway = new EtcdGateway()) {
+                return Optional.of(gateway.status(Endpoint.plain(EnsembleLayout.local(clientPort))))
+                        .filter(EtcdGateway.Status::hasLeader)
+                        .map(status -> new Srvr(status.leads() ? Mode.LEADER : Mode.FOLLOWER, status.version()));
+            } catch (IOException _) {
+                return Optional.empty();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return Optional.empty();
+            }
         }
     }
 

@@ -7,6 +7,8 @@
 ///
 /// Without a rate, this is a closed loop: a stalled server gets no new requests. The percentiles are then lower than
 /// those that clients with a fixed arrival rate would see.
+///
+/// {@link RetryingWriters} are separate: few clients that reconnect and retry, for ZooKeeper's protocol and for etcd.
 @NullMarked
 package io.quorate.benchmark.load;
 

@@ -22,6 +22,11 @@ public enum Quantity {
     TIME("time ms", "Duration, ms", false),
     /// The CPU time of all servers during that event.
     CPU("CPU ms", "CPU time during that, ms", false),
+    /// From the first attempt to the success, with reconnects and retries.
+    LONGEST_WRITE("longest write ms", "Longest write when the leader fails, ms", false),
+    CUT_OFF("clients cut off", "Clients cut off when the leader fails", false),
+    /// Each counts once, however many attempts it needed.
+    FAILED_WRITES("writes failed", "Writes that fail when the leader fails", false),
     /// Sent to a restarted server until it is serving again.
     RETURNING("MB to returning", "Sent to a returning server, MB", false),
     /// Sent in the same time to a server that kept running.
@@ -44,6 +49,11 @@ public enum Quantity {
 
     public boolean moreIsBetter() {
         return moreIsBetter;
+    }
+
+    /// Whether the quantity counts things, so that it needs no decimals.
+    public boolean isCount() {
+        return this == CUT_OFF || this == FAILED_WRITES;
     }
 
     /// The heading on a page. Result files use the short text.

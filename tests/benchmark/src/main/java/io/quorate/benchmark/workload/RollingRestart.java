@@ -1,6 +1,5 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.Distance;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
@@ -28,12 +27,9 @@ record RollingRestart(int znodes) implements Workload {
     private static final int PER_SECOND = 5_000;
     private static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// Too fast to be a limit. The proxies are there only to count bytes.
-    private static final Distance COUNTED = new Distance(0, 10_000);
-
+    /// The proxies count the bytes.
     private EnsembleSpec spec() {
-        EnsembleSpec large = EnsembleSpec.ENSEMBLE.sizedFor(znodes);
-        return new EnsembleSpec(large.servers(), 0, large.heapMegabytes(), znodes, COUNTED, true);
+        return EnsembleSpec.ENSEMBLE.sizedFor(znodes).withProxies();
     }
 
     @Override

@@ -18,7 +18,12 @@ public interface Workload {
         return Map.of();
     }
 
-    /// Whether this server can run the workload.
+    /// Whether the workload has a client for etcd.
+    default boolean supportsEtcd() {
+        return false;
+    }
+
+    /// Whether this server of ZooKeeper's protocol can run the workload.
     default boolean supports(ServerUnderTest candidate) {
         return !(candidate instanceof ServerUnderTest.Floor);
     }

@@ -36,7 +36,16 @@ public final class Workloads {
     private Workloads() {}
 
     public static List<Workload> all() {
-        return Stream.of(reads(), writes(), others(), ensemble(), lifecycle(), memory(), sizes(), WanWorkloads.all())
+        return Stream.of(
+                        reads(),
+                        writes(),
+                        others(),
+                        ensemble(),
+                        elections(),
+                        lifecycle(),
+                        memory(),
+                        sizes(),
+                        WanWorkloads.all())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -94,13 +103,19 @@ public final class Workloads {
                 new SteadyLoad(new Creates(), spread(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(mixed(10), spread(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(mixed(2), spread(30, 20), goals(5, 1 / 5.0)),
-                new FixedRateLoad(SET, atLeader(30, 20)));
+                new FixedRateLoad(SET, atLeader(30, 20)),
+                new Idle());
+    }
+
+    private static List<Workload> elections() {
+        var elections = new ArrayList<Workload>();
+        elections.add(new Failover(EnsembleSpec.ENSEMBLE, Map.of(TIME, Goal.absolute(150))));
+        elections.addAll(LeaderFault.all());
+        return elections;
     }
 
     private static List<Workload> lifecycle() {
         return List.of(
-                new Idle(),
-                new Failover(EnsembleSpec.ENSEMBLE, Map.of(TIME, Goal.absolute(150))),
                 new Start(),
                 new Restart(
                         "restart",

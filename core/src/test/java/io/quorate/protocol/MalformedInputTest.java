@@ -97,6 +97,12 @@ class MalformedInputTest {
                 Arguments.of("closeSession txn", closeSession(), txn()),
                 Arguments.of("proposal", packet(new PeerMessage.Proposal(TXN)), leader()),
                 Arguments.of("inform", packet(new PeerMessage.InformAndActivate(TXN, new ServerId(3))), leader()),
+                Arguments.of(
+                        "leaderInfo",
+                        packet(new PeerMessage.LeaderInfo(1, 0x10000, true, false, new PeerMessage.Failover(800, true))),
+                        leader()),
+                Arguments.of(
+                        "inSync", packet(new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(2)))), leader()),
                 Arguments.of("forward", forward(multi), learner()),
                 Arguments.of(
                         "ping",

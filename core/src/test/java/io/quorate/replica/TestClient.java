@@ -24,9 +24,16 @@ final class TestClient {
     SessionId session = SessionId.NONE;
     int expired;
     int connects;
+    int timeoutMillis = 1000;
+    int pingReplies;
+
+    /// What the server has reported when it last closed the connection.
+    String closedBecause = "";
 
     private final String name;
     private final Map<Integer, String> inFlight = new HashMap<>();
+    private final Map<Integer, Request> sent = new HashMap<>();
+    private final List<String> unread = new ArrayList<>();
     private @Nullable ConnectionId connection;
     private TestEnsemble.@Nullable Server server;
     private int xid;
@@ -41,6 +48,22 @@ final class TestClient {
 
     boolean isConnected() {
         return connection != null && !session.equals(SessionId.NONE);
+    }
+
+    boolean hasLostConnection() {
+        return connection == null;
+    }
+
+    int lastXid() {
+        return xid;
+    }
+
+    /// The paths of all creates that were sent, with any result.
+    List<String> createdPaths() {
+        return sent.values().stream()
+                .filter(Request.Create.class::isInstance)
+                .map(request -> Objects.requireNonNull(request.path()))
+                .toList();
     }
 
     boolean usesConnection(ConnectionId other) {
@@ -58,7 +81,7 @@ final class TestClient {
         }
         to.post(new Event.ClientHandshake(
                 connection,
-                new ConnectRequest(0, seen, 1000, session, session.password(), true, readOnly),
+                new ConnectRequest(0, seen, timeoutMillis, session, session.password(), true, readOnly),
                 "127.0.0.1"));
     }
 
@@ -75,6 +98,11 @@ final class TestClient {
         if (server != null && connection != null) {
             server.post(new Event.ClientDisconnected(connection));
         }
+        onConnectionLost();
+    }
+
+    void onClosed(String detail) {
+        closedBecause = detail;
         onConnectionLost();
     }
 
@@ -106,13 +134,27 @@ final class TestClient {
                 if (zxid.isAfter(seen)) {
                     seen = zxid;
                 }
+                Request request = sent.get(replyXid);
+                if (request == null) {
+                    pingReplies++;
+                } else {
+                    String target = request.path() == null ? "" : " " + request.path();
+                    unread.add(request.op() + target + ": " + error);
+                }
                 String path = inFlight.remove(replyXid);
                 if (path != null && error == ErrorCode.OK) {
                     acknowledged.add(path);
                 }
             }
-            case ServerMessage.Notification _ -> {}
+            case ServerMessage.Notification event -> unread.add("event " + event.type() + " " + event.path());
         }
+    }
+
+    /// The replies and watch events since the last call, such as `CREATE /a: OK` and `event CREATED /a`.
+    List<String> read() {
+        List<String> lines = List.copyOf(unread);
+        unread.clear();
+        return lines;
     }
 
     List<ServerMessage.Reply> replies() {
@@ -145,7 +187,38 @@ final class TestClient {
                 send(new Request.Create(OpCode.CREATE, path, new byte[] {1}, List.copyOf(Acl.OPEN), flags, 0)), path);
     }
 
+    void create(String path) {
+        create(path, 0);
+    }
+
+    int setData(String path) {
+        return send(new Request.SetData(path, new byte[] {2}, -1));
+    }
+
+    int exists(String path) {
+        return send(new Request.Watchable(OpCode.EXISTS, path, false));
+    }
+
+    void watch(String path) {
+        send(new Request.Watchable(OpCode.EXISTS, path, true));
+    }
+
+    /// Sets a persistent, recursive watch.
+    void watchAll() {
+        send(new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1));
+    }
+
+    int sync() {
+        return send(new Request.PathOnly(OpCode.SYNC, "/"));
+    }
+
+    /// The data version in the reply to an exists or a setData.
+    int versionIn(int requestXid) {
+        return ((Response.StatOnly) replyTo(requestXid).orElseThrow().body()).stat().version();
+    }
+
     int send(Request request) {
+        sent.put(xid + 1, request);
         Objects.requireNonNull(server)
                 .post(new Event.ClientRequest(Objects.requireNonNull(connection), ++xid, request));
         return xid;

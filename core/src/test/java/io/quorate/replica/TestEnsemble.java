@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Several replicas in one thread, with a network, disks and time that a seed controls.
-final class TestEnsemble extends TestSettings {
+class TestEnsemble extends TestSettings {
     /// A replica and its disk. The replica is null while the server is down.
     final class Server {
         final ServerId id;
@@ -372,7 +372,7 @@ final class TestEnsemble extends TestSettings {
                     clientsOn(send.connection()).forEach(client -> client.onMessage(send.message()));
                 case Effect.CloseConnection close -> {
                     closeReasons.add(close.reason());
-                    clientsOn(close.connection()).forEach(TestClient::onConnectionLost);
+                    clientsOn(close.connection()).forEach(client -> client.onClosed(close.detail()));
                 }
                 case Effect.EvaluateSaslToken negotiate -> onSaslToken.accept(negotiate);
                 case Effect.EndSaslExchange(ConnectionId connection) -> endedSaslExchanges.add(connection);

@@ -384,6 +384,27 @@ class ElectionTest {
     }
 
     @Test
+    void suspicionGoesToTheOtherVotersAndIsAnsweredOnlyByLookingOnes() {
+        for (long id = 1; id <= 3; id++) {
+            start(id, participants(3), Zxid.ZERO, 0);
+        }
+        deliver();
+        server(1).suspectLeader();
+        assertThat(wire).extracting(Message::to).containsExactly(new ServerId(2));
+        ElectionNotification suspicion = wire.removeFirst().notification();
+        server(2).onNotification(new ServerId(1), suspicion, now);
+        assertThat(wire).isEmpty();
+
+        server(2).lookForLeader(Zxid.ZERO, 0, now);
+        wire.clear();
+        server(2).onNotification(new ServerId(3), notification(ServerState.LEADING, server(3).vote()), now);
+        server(2).onNotification(new ServerId(1), suspicion, now);
+
+        assertThat(wire).extracting(message -> message.notification().state()).containsExactly(ServerState.LOOKING);
+        assertThat(state(2)).as("a suspicion does not confirm the leader").isEqualTo(ServerState.LOOKING);
+    }
+
+    @Test
     void afterSynchronizationTheAdvertisedVoteCarriesTheEstablishedEpoch() {
         Election one = start(1, participants(3), Zxid.ZERO, 0);
         one.adoptEpoch(7);

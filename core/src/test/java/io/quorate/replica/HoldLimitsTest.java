@@ -1,0 +1,365 @@
+package io.quorate.replica;
+
+import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// How long a server holds its clients, and which of them it disconnects. Server 3 is the first leader.
+class HoldLimitsTest {
+    private static final int EPHEMERAL = 1;
+
+    private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
+
+    // ---- time
+
+    @Test
+    void nothingIsAnsweredNotEvenAPing() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+        ensemble.kill(2, 3);
+        client.exists("/");
+        ensemble.pass(2000);
+
+        assertThat(client.isConnected()).isTrue();
+        assertThat(client.replies()).isEmpty();
+        assertThat(ensemble.status(1).holding()).isTrue();
+        assertThat(ensemble.status(1).serving()).isFalse();
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1);
+        assertThat(client.read()).containsExactly("EXISTS /: OK");
+        assertThat(client.pingReplies).isEqualTo(4);
+        assertThat(ensemble.status(1).holding()).isFalse();
+    }
+
+    @Test
+    void holdEndsAfterAThirdOfTheSessionTimeoutOrTheMaximum() {
+        ensemble.begin();
+        TestClient patient = ensemble.open(1, 30_000);
+        TestClient hasty = ensemble.open(1, 6000);
+        ensemble.silent.addAll(List.of(patient, hasty));
+        ensemble.kill(2, 3);
+
+        assertThat(ensemble.passUntil(() -> !hasty.isConnected())).isEqualTo(2000);
+        assertThat(ensemble.passUntil(() -> !patient.isConnected())).isEqualTo(3000);
+        assertThat(patient.closedBecause).isEqualTo("no leader was found in time");
+        assertThat(ensemble.status(1).holding()).isFalse();
+        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class)).containsExactly(new Effect.HoldEnded(5000, 0, 2, 0));
+    }
+
+    /// The silence before the server notices the loss counts, on a follower and on the leader.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void holdCountsFromTheLastContact(long server) {
+        ensemble.begin();
+        TestClient client = ensemble.open(server, 6000);
+        ensemble.pass(3000);
+        ensemble.partition(3, 1, 2);
+        // Server 2 confirms the silence, but cannot start an epoch.
+        ensemble.stuckDisks.add(2L);
+        int untilHeld = ensemble.passUntil(() -> ensemble.status(server).holding());
+
+        int held = ensemble.passUntil(() -> !client.isConnected());
+
+        assertThat(untilHeld).isGreaterThan(500);
+        assertThat(untilHeld + held).isBetween(1800, 2000);
+    }
+
+    @Test
+    void serverThatNoticesTheLossLateDoesNotHold() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1, 15_000);
+        ensemble.partition(1, 2, 3);
+
+        ensemble.passUntil(() -> !ensemble.serves(1));
+
+        assertThat(client.isConnected()).isFalse();
+    }
+
+    @Test
+    void withoutAHoldClientsAreDisconnectedAtOnce() {
+        ensemble.failover = new FailoverSettings(0, 800);
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+
+        ensemble.kill(3);
+
+        assertThat(client.isConnected()).isFalse();
+        assertThat(ensemble.reports(Effect.HoldEnded.class)).isEmpty();
+    }
+
+    @Test
+    void localSessionDoesNotExpireWhileItsPingsAreHeld() {
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, false);
+        ensemble.begin();
+        TestClient client = ensemble.open(1, 4000);
+        for (int loss = 0; loss < 5; loss++) {
+            ensemble.kill(2, 3);
+            ensemble.pass(900);
+            ensemble.startCrashedServers();
+            ensemble.passUntilServing(1, 2, 3);
+            ensemble.pass(300);
+        }
+
+        assertThat(client.isConnected()).isTrue();
+    }
+
+    // ---- connect requests
+
+    @Test
+    void connectRequestsWaitForAQuickElection() {
+        ensemble.begin();
+        TestClient former = ensemble.open(3);
+        ensemble.network.block(1, 3);
+        TestClient inFlight = ensemble.open(1);
+        TestClient resuming = ensemble.resume(former, 1);
+        ensemble.kill(2, 3);
+        TestClient late = ensemble.open(1);
+        TestClient leaving = ensemble.open(1);
+        leaving.disconnect();
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1);
+
+        assertThat(List.of(inFlight, resuming, late)).allSatisfy(client -> {
+            assertThat(client.isConnected()).isTrue();
+            assertThat(client.received).hasSize(1);
+        });
+        assertThat(resuming.session).isEqualTo(former.session);
+        assertThat(ensemble.tree(1).sessionCount()).isEqualTo(3);
+    }
+
+    @Test
+    void sessionOfARestartedConnectRequestExpiresUnused() {
+        ensemble.begin();
+        ensemble.network.block(3, 1);
+        TestClient client = ensemble.open(1, 4000);
+
+        ensemble.kill(3);
+        ensemble.passUntilServing(1);
+        assertThat(client.received).hasSize(1);
+        assertThat(ensemble.tree(1).sessionCount()).isEqualTo(2);
+
+        ensemble.passUntil(() -> ensemble.tree(1).sessionCount() == 1);
+        assertThat(client.isConnected()).isTrue();
+    }
+
+    @Test
+    void connectRequestsAreRejectedAfterHalfASecond() {
+        ensemble.begin();
+        TestClient held = ensemble.open(1);
+        ensemble.kill(2, 3);
+        TestClient early = ensemble.open(1);
+
+        assertThat(ensemble.passUntil(() -> !early.closedBecause.isEmpty())).isEqualTo(500);
+        assertThat(early.closedBecause).isEqualTo("the server has no leader");
+        assertThat(ensemble.open(1).closedBecause).isEqualTo("the server is not serving yet");
+        assertThat(held.isConnected()).isTrue();
+    }
+
+    @Test
+    void serverWithoutClientsStopsHoldingSilently() {
+        ensemble.begin();
+        ensemble.kill(2, 3);
+
+        assertThat(ensemble.passUntil(() -> !ensemble.status(1).holding())).isEqualTo(500);
+        assertThat(ensemble.reports(Effect.HoldEnded.class)).isEmpty();
+    }
+
+    // ---- some clients are disconnected
+
+    @Test
+    void snapshotDisconnectsClientsWithWatchesOrWrites() {
+        ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(true, 10, 100));
+        ensemble.begin();
+        TestClient watching = ensemble.open(1);
+        TestClient writing = ensemble.open(1);
+        TestClient writingLater = ensemble.open(1);
+        TestClient reading = ensemble.open(1);
+        TestClient notified = ensemble.open(1);
+        watching.watch("/a");
+        notified.watch("/early");
+        notified.create("/early");
+        ensemble.settle();
+        ensemble.network.block(3, 1);
+        writing.create("/a");
+        reading.sync();
+        ensemble.kill(2, 3);
+        writingLater.create("/b");
+        reading.exists("/a");
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1);
+
+        assertThat(ensemble.lastSynchronization(1)).startsWith("snap");
+        assertThat(List.of(watching, writing, writingLater))
+                .allMatch(client -> client.closedBecause.contains("cannot tell which changes"));
+        assertThat(reading.read()).containsExactly("SYNC /: OK", "EXISTS /a: OK");
+        assertThat(notified.isConnected()).isTrue();
+        assertThat(ensemble.loggedXids(2, writing)).containsExactly(1);
+        assertThat(ensemble.loggedXids(2, writingLater)).isEmpty();
+    }
+
+    @Test
+    void sessionThatWasClosedMeanwhileGetsNoReply() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+        ensemble.network.block(3, 1);
+        ensemble.resume(client, 2).send(new Request.Bare(OpCode.CLOSE_SESSION));
+        ensemble.kill(2, 3);
+        client.exists("/");
+        client.ping();
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1);
+
+        assertThat(client.isConnected()).isFalse();
+        assertThat(client.replies()).isEmpty();
+    }
+
+    @Test
+    void setWatchesBehindAWriteDisconnects() {
+        ensemble.begin();
+        TestClient behindWrite = ensemble.open(1);
+        TestClient held = ensemble.open(1);
+        Request setWatches =
+                new Request.SetWatches(OpCode.SET_WATCHES, 0, List.of(), List.of("/a"), List.of(), List.of(), List.of());
+        ensemble.network.block(3, 1);
+        behindWrite.create("/a");
+        behindWrite.send(setWatches);
+        ensemble.kill(2, 3);
+        held.send(setWatches);
+        assertThat(behindWrite.closedBecause).contains("restored its watches");
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1);
+        assertThat(held.read()).containsExactly("event CREATED /a", "SET_WATCHES: OK");
+    }
+
+    @Test
+    void localSessionIsDisconnectedOnlyIfItsUpgradeIsLost() {
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.UPGRADABLE, false);
+        ensemble.begin();
+        TestClient upgraded = ensemble.open(1);
+        TestClient lost = ensemble.open(1);
+        // A follower with an empty log would get a snapshot.
+        lost.create("/first");
+        ensemble.settle();
+        ensemble.network.block(3, 1);
+        upgraded.create("/upgraded", EPHEMERAL);
+        ensemble.settle();
+        ensemble.network.block(1, 3);
+        lost.create("/lost", EPHEMERAL);
+
+        ensemble.kill(3);
+        ensemble.passUntilServing(1);
+
+        assertThat(upgraded.read()).containsExactly("CREATE /upgraded: OK");
+        assertThat(upgraded.isConnected()).isTrue();
+        assertThat(lost.closedBecause).isEqualTo("the session does not exist under the new leader");
+        assertThat(ensemble.tree(1).find("/lost")).isNull();
+    }
+
+    // ---- all clients are disconnected
+
+    @Test
+    void readOnlyModeEndsTheHold() {
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, true);
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+        ensemble.kill(2, 3);
+        client.exists("/");
+
+        assertThat(ensemble.passUntil(() -> !client.isConnected())).isEqualTo(2000);
+        assertThat(ensemble.status(1).readOnly()).isTrue();
+        assertThat(client.replies()).isEmpty();
+    }
+
+    @Test
+    void leaderThatServesNoClientsDisconnectsThoseItHeld() {
+        ensemble.service = new ServiceSettings(false, false, 0, NewSessions.GLOBAL, false);
+        ensemble.startAll();
+        ensemble.passUntilServing(1, 2);
+        TestClient atFollower = ensemble.open(1);
+        TestClient atNextLeader = ensemble.open(2);
+
+        ensemble.kill(3);
+        ensemble.passUntilServing(1);
+
+        assertThat(atFollower.isConnected()).isTrue();
+        assertThat(atNextLeader.isConnected()).isFalse();
+    }
+
+    @Test
+    void restoreDisconnectsTheClientsOfAllServers() {
+        ensemble.begin();
+        List<TestClient> clients = List.of(ensemble.open(1), ensemble.open(3));
+
+        ensemble.server(3).post(new Event.RestoreRequested(ensemble.tree(3)));
+        ensemble.passUntil(() -> ensemble.allServe() && ensemble.status(1).epoch() == 2);
+
+        assertThat(clients).noneMatch(TestClient::isConnected);
+    }
+
+    @Test
+    void stalledDiskEndsTheHold() {
+        ensemble.failover = new FailoverSettings(60_000, 800);
+        ensemble.begin();
+        TestClient client = ensemble.open(1, 40_000);
+        ensemble.stuckDisks.add(1L);
+        client.create("/a");
+        ensemble.kill(3);
+        assertThat(ensemble.status(1).holding()).isTrue();
+
+        assertThat(ensemble.passUntil(() -> !client.isConnected())).isEqualTo(SYNC_LIMIT_MILLIS);
+        assertThat(client.replies()).isEmpty();
+    }
+
+    // ---- the audit log
+
+    @Test
+    void eachWriteIsAuditedOnceEvenIfItsClientLeaves() {
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.begin();
+        TestClient staying = ensemble.open(1);
+        TestClient leaving = ensemble.open(1);
+        ensemble.network.block(3, 1);
+        staying.create("/committed");
+        leaving.create("/committed-and-left");
+        ensemble.settle();
+        ensemble.network.block(1, 3);
+        staying.create("/lost");
+        leaving.create("/lost-and-left");
+        ensemble.kill(2, 3);
+        leaving.disconnect();
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1);
+
+        assertThat(ensemble.reportsOf(1, Effect.RequestCompleted.class))
+                .extracting(completed -> completed.request().path())
+                .containsExactly("/committed", "/committed-and-left", "/lost");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5000})
+    void uncommittedEndOfASessionIsNotAudited(int maxHoldMillis) {
+        ensemble.failover = new FailoverSettings(maxHoldMillis, 800);
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.begin();
+        TestClient client = ensemble.open(3);
+        client.create("/lock", EPHEMERAL);
+        ensemble.kill(1, 2);
+        client.send(new Request.Bare(OpCode.CLOSE_SESSION));
+
+        ensemble.passUntil(() -> ensemble.tree(3).find("/lock") == null);
+
+        assertThat(ensemble.reports(Effect.EphemeralsDeleted.class)).isEmpty();
+    }
+}

@@ -1,0 +1,178 @@
+package io.quorate.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.OpCode;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.clients.SessionMove;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A client leaves a server that does not notice. The old connection must not write after the new one has opened
+/// (`I-MOVED`).
+class MovedSessionsTest {
+    private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
+
+    private long loggedMoves(long id) {
+        return ensemble.log(id).stream().filter(SessionMove::isLoggedBy).count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void moveIsCommittedBeforeTheClientLearnsOfIt(long server) {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.stuckDisks.addAll(List.of(1L, 2L));
+        TestClient moved = ensemble.resume(former, server);
+        assertThat(moved.received).isEmpty();
+
+        ensemble.stuckDisks.clear();
+        ensemble.settle();
+
+        assertThat(moved.received).hasExactlyElementsOfTypes(ServerMessage.Handshake.class);
+        LoggedTxn move = ensemble.log(1).getLast();
+        assertThat(move.header().session()).isEqualTo(former.session);
+        assertThat(move.txn()).isEqualTo(new Txn.Failed(ErrorCode.SESSION_MOVED));
+        assertThat(loggedMoves(1)).isEqualTo(1);
+    }
+
+    /// The other servers commit the move. If the connection opened first, the txn would look like a later move.
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void connectionOpensAfterItsOwnMoveIsApplied(long server) {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.stuckDisks.add(server);
+        TestClient moved = ensemble.resume(former, server);
+        assertThat(ensemble.tree(1).zxid()).isEqualTo(Zxid.of(1, 2));
+        assertThat(moved.received).isEmpty();
+        ensemble.stuckDisks.clear();
+        ensemble.settle();
+
+        ensemble.requestHandOver(3, 1);
+        ensemble.passUntil(() -> ensemble.leads(1) && ensemble.allServe());
+
+        assertThat(moved.isConnected()).isTrue();
+        assertThat(former.isConnected()).isFalse();
+    }
+
+    @Test
+    void reconnectingToTheSameServerNeedsNoTxn() {
+        ensemble.begin();
+        TestClient client = ensemble.resume(ensemble.open(1), 1);
+
+        assertThat(client.received).hasSize(1);
+        assertThat(loggedMoves(3)).isZero();
+    }
+
+    @Test
+    void newLeaderLogsTheFirstReconnectOfEachSession() {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.kill(3);
+
+        ensemble.resume(ensemble.resume(former, 1), 1);
+
+        assertThat(loggedMoves(2)).isEqualTo(1);
+    }
+
+    @Test
+    void unknownSessionNeedsNoTxn() {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        former.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        ensemble.settle();
+
+        assertThat(ensemble.resume(former, 2).expired).isEqualTo(1);
+        assertThat(loggedMoves(3)).isZero();
+    }
+
+    @Test
+    void movesAreNotLoggedWithoutHolds() {
+        ensemble.failover = new FailoverSettings(0, 800);
+        ensemble.begin();
+
+        assertThat(ensemble.resume(ensemble.open(1), 2).received).hasSize(1);
+        assertThat(loggedMoves(3)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oldWriteIsNotSentToTheNextLeader(boolean missesTheMove) {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.network.block(1, 3);
+        if (missesTheMove) {
+            ensemble.network.block(3, 1);
+        }
+        former.create("/old");
+        TestClient moved = ensemble.resume(former, 2);
+
+        ensemble.kill(3);
+        ensemble.passUntilServing(1, 2);
+        moved.exists("/old");
+
+        assertThat(former.closedBecause).isEqualTo("the session may have moved to another server");
+        assertThat(moved.read()).containsExactly("EXISTS /old: NO_NODE");
+    }
+
+    /// Some clients start their xids again on each connection.
+    @Test
+    void txnOfTheNewConnectionDoesNotAnswerAnOldRequestWithTheSameXid() {
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.partition(1, 3);
+        former.create("/old");
+        former.create("/older");
+        ensemble.resume(former, 2).create("/new");
+
+        ensemble.kill(3);
+        ensemble.passUntilServing(1, 2);
+
+        assertThat(former.read()).isEmpty();
+        assertThat(former.isConnected()).isFalse();
+        assertThat(ensemble.reportsOf(1, Effect.RequestCompleted.class)).isEmpty();
+        assertThat(ensemble.loggedXids(2, former)).containsExactly(1);
+    }
+
+    /// The old server resumes before it has applied the move.
+    @Test
+    void leaderRejectsAnOldWriteAfterAMoveInItsOwnEpoch() {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.network.block(1, 3);
+        former.create("/old");
+        ensemble.resume(former, 2);
+
+        ensemble.heal();
+        ensemble.settle();
+
+        assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.SESSION_MOVED);
+        assertThat(ensemble.tree(3).find("/old")).isNull();
+    }
+
+    @Test
+    void leaderThatHandsOverLeavesTheMoveToItsSuccessor() {
+        ensemble.begin();
+        TestClient former = ensemble.open(1);
+        ensemble.network.block(3, 2);
+        ensemble.requestHandOver(3, 2);
+        TestClient moved = ensemble.resume(former, 3);
+        assertThat(moved.received).isEmpty();
+
+        ensemble.heal();
+        ensemble.passUntil(() -> !moved.received.isEmpty());
+
+        assertThat(moved.isConnected()).isTrue();
+        assertThat(ensemble.log(2).getLast()).matches(SessionMove::isLoggedBy);
+        assertThat(ensemble.log(2).getLast().zxid().epoch()).isEqualTo(2);
+    }
+}

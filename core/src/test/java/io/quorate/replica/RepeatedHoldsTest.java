@@ -1,0 +1,114 @@
+package io.quorate.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.peer.PeerMessage;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A client of server 1 is held while that server follows several leaders, or its leader, server 3, twice.
+class RepeatedHoldsTest {
+    private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
+    private final TestClient client = begin();
+
+    private TestClient begin() {
+        ensemble.begin();
+        return ensemble.open(1);
+    }
+
+    @Test
+    void holdOutlastsALeaderThatFailsDuringSynchronization() {
+        client.watch("/a");
+        client.read();
+        ensemble.network.block(3, 1);
+        client.create("/a");
+        ensemble.settle();
+        ensemble.network.block(1, 3);
+        client.create("/b");
+        ensemble.crash(3);
+        ensemble.servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(3))));
+        ensemble.tripsUntil(() -> ensemble.status(1).epoch() == 2, 40);
+        assertThat(ensemble.status(1).phase()).isEqualTo("synchronization");
+        ensemble.crash(2);
+        ensemble.heal();
+        ensemble.pass(100);
+        assertThat(client.read()).isEmpty();
+
+        ensemble.start(3);
+        ensemble.passUntilServing(1, 3);
+
+        assertThat(client.read()).containsExactly("event CREATED /a", "CREATE /a: OK", "CREATE /b: OK");
+        assertThat(ensemble.loggedXids(3, client)).containsExactly(2, 3);
+        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class)).hasSize(1);
+    }
+
+    @Test
+    void writeThatIsLostTwiceHappensOnce() {
+        ensemble.network.block(1, 3);
+        client.create("/a");
+        ensemble.onEffect = (server, effect) -> {
+            if (effect instanceof Effect.SendToPeer(var _, PeerMessage.Forward _)) {
+                ensemble.network.block(1, 2);
+            }
+        };
+        ensemble.kill(3);
+        ensemble.passUntilServing(1, 2);
+        ensemble.onEffect = (_, _) -> {};
+        ensemble.kill(2);
+        ensemble.heal();
+
+        ensemble.start(3);
+        ensemble.passUntilServing(1, 3);
+
+        assertThat(client.read()).containsExactly("CREATE /a: OK");
+        assertThat(ensemble.loggedXids(3, client)).containsExactly(1);
+        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class))
+                .extracting(Effect.HoldEnded::resentWrites)
+                .containsExactly(1, 1);
+    }
+
+    /// The link breaks before the leader's next ping could collect the client's activity.
+    @Test
+    void rejoiningRenewsTheSession() {
+        List<SessionId> renewed = new ArrayList<>();
+        ensemble.silent.add(client);
+        ensemble.pass(500);
+        client.ping();
+        ensemble.onEffect = (_, effect) -> {
+            if (effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing ping)) {
+                renewed.addAll(ping.touched().keySet());
+            }
+        };
+
+        ensemble.network.breakLinksOf(1);
+        ensemble.pass(500);
+
+        assertThat(renewed).containsExactly(client.session);
+    }
+
+    /// The first write is proposed when the link breaks, but committed only after the follower has returned.
+    @Test
+    void followerThatRejoinsItsLeaderWaitsForItsEarlierWrites() {
+        ensemble.stuckDisks.addAll(List.of(2L, 3L));
+        ensemble.network.block(3, 1);
+        client.create("/proposed");
+        ensemble.settle();
+        ensemble.network.block(1, 3);
+        client.create("/lost");
+        ensemble.server(1).post(new Event.LinkLost(new LinkId(-1)));
+        ensemble.heal();
+        ensemble.passUntil(() -> ensemble.status(1).phase().equals("broadcast"));
+        assertThat(ensemble.status(1).holding()).isTrue();
+        assertThat(client.read()).isEmpty();
+
+        ensemble.stuckDisks.clear();
+        ensemble.passUntilServing(1);
+
+        assertThat(ensemble.status(1).epoch()).isEqualTo(1);
+        assertThat(client.read()).containsExactly("CREATE /proposed: OK", "CREATE /lost: OK");
+        assertThat(ensemble.loggedXids(3, client)).containsExactly(1, 2);
+    }
+}

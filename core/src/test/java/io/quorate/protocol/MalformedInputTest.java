@@ -99,7 +99,8 @@ class MalformedInputTest {
                 Arguments.of("inform", packet(new PeerMessage.InformAndActivate(TXN, new ServerId(3))), leader()),
                 Arguments.of(
                         "leaderInfo",
-                        packet(new PeerMessage.LeaderInfo(1, 0x10000, true, false, new PeerMessage.Failover(800, true))),
+                        packet(new PeerMessage.LeaderInfo(
+                                1, 0x10000, true, false, new PeerMessage.Failover(800, true))),
                         leader()),
                 Arguments.of(
                         "inSync", packet(new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(2)))), leader()),

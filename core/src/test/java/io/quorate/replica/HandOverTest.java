@@ -177,7 +177,8 @@ class HandOverTest {
         ensemble.server(3).post(new Event.RestoreRequested(ensemble.tree(3)));
 
         assertThat(refusalsAt(3)).containsExactly("the leader is already handing over to server 1");
-        assertThat(ensemble.reportsOf(3, Effect.Restored.class).getFirst().failure()).contains("only an active leader");
+        assertThat(ensemble.reportsOf(3, Effect.Restored.class).getFirst().failure())
+                .contains("only an active leader");
         assertThat(ensemble.leaderId()).isEqualTo(1);
     }
 
@@ -221,7 +222,8 @@ class HandOverTest {
         askLeaderToChoose(3);
         ensemble.passUntil(() -> ensemble.leads(2) && ensemble.allServe());
 
-        assertThat(refusalsAt(3)).containsExactly("server 1 runs ZooKeeper or an earlier release, and cannot take over");
+        assertThat(refusalsAt(3))
+                .containsExactly("server 1 runs ZooKeeper or an earlier release, and cannot take over");
         assertThat(received).doesNotHaveAnyElementsOfTypes(PeerMessage.HandOver.class, PeerMessage.InSync.class);
         assertThat(ensemble.leaders).hasSize(2);
     }
@@ -244,7 +246,8 @@ class HandOverTest {
 
         ensemble.requestHandOver(1, 1);
 
-        assertThat(refusalsAt(1)).containsExactly("leader 3 runs ZooKeeper or an earlier release, and cannot hand over");
+        assertThat(refusalsAt(1))
+                .containsExactly("leader 3 runs ZooKeeper or an earlier release, and cannot hand over");
     }
 
     // ---- a successor that fails

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
-import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.operation.ReadSettings;
 import io.quorate.operation.ResponseMemory;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -62,7 +60,8 @@ class HeldRequestsTest {
         assertThat(ensemble.leaderId()).isEqualTo(2);
         assertThat(client.read()).containsExactly("CREATE /a: OK");
         assertThat(ensemble.loggedXids(2, client)).containsExactly(1);
-        assertThat(ensemble.reportsOf(server, Effect.HoldEnded.class)).containsExactly(new Effect.HoldEnded(0, 1, 0, 1));
+        assertThat(ensemble.reportsOf(server, Effect.HoldEnded.class))
+                .containsExactly(new Effect.HoldEnded(0, 1, 0, 1));
     }
 
     @Test
@@ -313,7 +312,10 @@ class HeldRequestsTest {
         replaceLeader();
 
         assertThat(reads).map(client::versionIn).containsExactly(1, 1, 3, 3, 5, 5);
-        assertThat(client.replies()).extracting(ServerMessage.Reply::xid).isSorted().hasSize(linearizable ? 9 : 15);
+        assertThat(client.replies())
+                .extracting(ServerMessage.Reply::xid)
+                .isSorted()
+                .hasSize(linearizable ? 9 : 15);
         assertThat(ensemble.loggedXids(2, client)).hasSize(3);
     }
 

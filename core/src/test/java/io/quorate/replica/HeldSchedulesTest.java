@@ -168,7 +168,9 @@ class HeldSchedulesTest {
             for (TestClient client : ensemble.clients) {
                 for (String path : client.createdPaths()) {
                     Znode znode = tree.find(path);
-                    if (znode != null && znode.stat().czxid() > after.value() && znode.stat().czxid() <= upTo.value()) {
+                    if (znode != null
+                            && znode.stat().czxid() > after.value()
+                            && znode.stat().czxid() <= upTo.value()) {
                         created.put(znode.stat().czxid(), path);
                     }
                 }

@@ -228,8 +228,8 @@ class HoldLimitsTest {
         ensemble.begin();
         TestClient behindWrite = ensemble.open(1);
         TestClient held = ensemble.open(1);
-        Request setWatches =
-                new Request.SetWatches(OpCode.SET_WATCHES, 0, List.of(), List.of("/a"), List.of(), List.of(), List.of());
+        Request setWatches = new Request.SetWatches(
+                OpCode.SET_WATCHES, 0, List.of(), List.of("/a"), List.of(), List.of(), List.of());
         ensemble.network.block(3, 1);
         behindWrite.create("/a");
         behindWrite.send(setWatches);

@@ -69,7 +69,9 @@ class HoldUnderScriptedLeaderTest {
         leader.send(new PeerMessage.Synced());
         assertThat(leader.requestNames()).containsExactly("SET_DATA 2");
         assertThat(idle.read()).containsExactly("EXISTS /: OK");
-        assertThat(client.received).filteredOn(ServerMessage.Handshake.class::isInstance).hasSize(1);
+        assertThat(client.received)
+                .filteredOn(ServerMessage.Handshake.class::isInstance)
+                .hasSize(1);
     }
 
     /// The client must not see a failure, because the second copy may still succeed.

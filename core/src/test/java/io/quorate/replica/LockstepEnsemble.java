@@ -133,7 +133,9 @@ final class LockstepEnsemble extends TestEnsemble {
         sleep(STEP_MILLIS);
         for (Server server : servers.values()) {
             for (int ticks = 0; server.wakeAtNanos() <= nowNanos(); ticks++) {
-                assertThat(ticks).as("server %s asks for ticks in a loop", server.id).isLessThan(MAX_TICKS_AT_ONCE);
+                assertThat(ticks)
+                        .as("server %s asks for ticks in a loop", server.id)
+                        .isLessThan(MAX_TICKS_AT_ONCE);
                 server.post(new Event.Tick(nowNanos(), nowMillis()));
             }
         }

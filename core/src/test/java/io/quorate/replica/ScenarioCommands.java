@@ -24,6 +24,7 @@ final class ScenarioCommands {
     private static final int MAX_TRIPS = 40;
 
     private static final int STEP_MILLIS = 10;
+    private static final int LEADER_TIMEOUT_MILLIS = 160;
     private static final int PERSISTENT = 0;
     private static final int EPHEMERAL = 1;
 
@@ -40,6 +41,12 @@ final class ScenarioCommands {
             case "start" -> forEachId(arguments, this::start);
             case "crash" -> forEachId(arguments, this::crash);
             case "isolate" -> forEachId(arguments, ensemble::isolate);
+            case "freeze" -> forEachId(arguments, id -> ensemble.server(id).freeze());
+            case "thaw" -> forEachId(arguments, id -> ensemble.server(id).thaw());
+            case "block" -> ensemble.network.block(Long.parseLong(arguments.get(0)), Long.parseLong(arguments.get(1)));
+            case "hand-over" ->
+                ensemble.server(Long.parseLong(arguments.get(0)))
+                        .post(new Event.HandOverRequested(new ServerId(Long.parseLong(arguments.get(1)))));
             case "heal" -> ensemble.heal();
             case "stall-disk" -> forEachId(arguments, ensemble.stuckDisks::add);
             case "resume-disk" -> forEachId(arguments, ensemble.stuckDisks::remove);
@@ -62,16 +69,19 @@ final class ScenarioCommands {
     private void createEnsemble(List<String> arguments) {
         EnsembleConfig config = TestConfigs.participants(Integer.parseInt(arguments.getFirst()));
         boolean reconfigEnabled = false;
+        FailoverSettings failover = FailoverSettings.OFF;
         for (String option : arguments.subList(1, arguments.size())) {
             switch (option) {
                 case "with-observer" ->
                     config = TestConfigs.with(config, config.members().size() + 1, Member.Role.OBSERVER);
                 case "with-reconfig" -> reconfigEnabled = true;
+                case "with-failover" -> failover = new FailoverSettings(5000, LEADER_TIMEOUT_MILLIS);
                 default -> throw new IllegalArgumentException("unknown option: " + option);
             }
         }
         clients.clear();
         ensemble = new TestEnsemble(config, new Random(1));
+        ensemble.failover = failover;
         ensemble.onEvent = transcript::onEvent;
         ensemble.onEffect = transcript::onEffect;
         if (reconfigEnabled) {
@@ -105,6 +115,7 @@ final class ScenarioCommands {
             case "create" -> client.create(arguments.getFirst(), PERSISTENT);
             case "create-ephemeral" -> client.create(arguments.getFirst(), EPHEMERAL);
             case "exists" -> client.send(new Request.Watchable(OpCode.EXISTS, arguments.getFirst(), false));
+            case "watch" -> client.watch(arguments.getFirst());
             case "sync" -> client.send(new Request.PathOnly(OpCode.SYNC, "/"));
             case "add-server" -> client.send(new Request.Reconfig(serverLine(arguments.getFirst()), null, null, -1));
             case "remove-server" -> client.send(new Request.Reconfig(null, arguments.getFirst(), null, -1));

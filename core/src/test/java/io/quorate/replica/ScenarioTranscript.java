@@ -130,6 +130,11 @@ final class ScenarioTranscript {
                         "is " + state + detail.substring(state.name().length()));
             case Effect.Reconfigured(EnsembleConfig config) ->
                 print(Kind.STATES, server, "activates config " + describe(config));
+            case Effect.HoldEnded(long _, int kept, int closed, int resent) ->
+                print(
+                        Kind.STATES,
+                        server,
+                        "ends its hold: kept=%d closed=%d resentWrites=%d".formatted(kept, closed, resent));
             case Effect.SessionExpired _ -> print(Kind.STATES, server, "expires a session");
             default -> {}
         }
@@ -155,6 +160,8 @@ final class ScenarioTranscript {
         if (message instanceof ServerMessage.Handshake(var response)) {
             String text = response.timeoutMillis() == 0 ? "session expired" : "session established";
             printMessage(Kind.REPLIES, server, client(connection), text);
+        } else if (message instanceof ServerMessage.Notification event) {
+            printMessage(Kind.REPLIES, server, client(connection), "watch event " + event.type() + " " + event.path());
         } else if (message instanceof ServerMessage.Reply(int xid, Zxid zxid, ErrorCode error, var _)) {
             Request request = requests.remove(new RequestId(connection, xid));
             if (request != null && request.op() != OpCode.PING) {
@@ -206,7 +213,8 @@ final class ScenarioTranscript {
         String candidate = vote.leader().value() == Long.MIN_VALUE
                 ? "leader=none"
                 : "leader=%s peerEpoch=%d zxid=%s".formatted(vote.leader(), vote.peerEpoch(), vote.zxid());
-        return "notification %s round=%d %s".formatted(notification.state(), vote.round(), candidate);
+        String flag = notification.suspectsLeader() ? " suspectsLeader" : "";
+        return "notification %s round=%d %s%s".formatted(notification.state(), vote.round(), candidate, flag);
     }
 
     private static String describe(PeerMessage message) {

@@ -214,7 +214,9 @@ final class TestClient {
 
     /// The data version in the reply to an exists or a setData.
     int versionIn(int requestXid) {
-        return ((Response.StatOnly) replyTo(requestXid).orElseThrow().body()).stat().version();
+        return ((Response.StatOnly) replyTo(requestXid).orElseThrow().body())
+                .stat()
+                .version();
     }
 
     int send(Request request) {

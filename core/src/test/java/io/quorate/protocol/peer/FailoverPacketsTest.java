@@ -43,13 +43,13 @@ class FailoverPacketsTest {
     static List<Arguments> fromLeader() {
         String leaderInfo = "00000011 0000000100000000 00000019 00010000";
         return List.of(
-                Arguments.of(leaderInfo + "0000000000000000" + FLAG + "00000320 01 ffffffff", leaderInfo(false, 800, true)),
+                Arguments.of(
+                        leaderInfo + "0000000000000000" + FLAG + "00000320 01 ffffffff", leaderInfo(false, 800, true)),
                 Arguments.of(leaderInfo + EXTENSIONS + FLAG + "00000000 00 ffffffff", leaderInfo(true, 0, false)),
                 Arguments.of(
                         "000003e9 ffffffffffffffff 00000008 0000000000000002 ffffffff",
                         new PeerMessage.HandOver(new ServerId(2))),
-                Arguments.of(
-                        "000003eb ffffffffffffffff 00000002 6e6f ffffffff", new PeerMessage.HandOverRefused("no")),
+                Arguments.of("000003eb ffffffffffffffff 00000002 6e6f ffffffff", new PeerMessage.HandOverRefused("no")),
                 Arguments.of(
                         "000003ec ffffffffffffffff 00000010 0000000000000001 0000000000000003 ffffffff",
                         new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(3)))),
@@ -59,7 +59,9 @@ class FailoverPacketsTest {
     static List<Arguments> fromLearner() {
         String followerInfo = "0000000b 0000000000000000";
         return List.of(
-                Arguments.of(followerInfo + "00000028" + LEARNER + TXN_LIMIT + FLAG + "ffffffff", learnerInfo(1 << 20, true)),
+                Arguments.of(
+                        followerInfo + "00000028" + LEARNER + TXN_LIMIT + FLAG + "ffffffff",
+                        learnerInfo(1 << 20, true)),
                 Arguments.of(followerInfo + "0000001c" + LEARNER + FLAG + "ffffffff", learnerInfo(0, true)),
                 Arguments.of(followerInfo + "00000020" + LEARNER + TXN_LIMIT + "ffffffff", learnerInfo(1 << 20, false)),
                 Arguments.of(
@@ -98,20 +100,25 @@ class FailoverPacketsTest {
     @Test
     void zooKeeperReadsTheFieldsBeforeTheAdditions() throws IOException {
         LearnerInfo read = new LearnerInfo();
-        read.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(dataOf(learnerInfo(1 << 20, true)))), "");
+        read.deserialize(
+                BinaryInputArchive.getArchive(new ByteArrayInputStream(dataOf(learnerInfo(1 << 20, true)))), "");
 
         assertThat(read).isEqualTo(new LearnerInfo(1, 0x10000, 0));
-        assertThat(ByteBuffer.wrap(dataOf(leaderInfo(true, 800, true))).getInt()).isEqualTo(0x10000);
+        assertThat(ByteBuffer.wrap(dataOf(leaderInfo(true, 800, true))).getInt())
+                .isEqualTo(0x10000);
     }
 
     private static byte[] dataOf(PeerMessage message) {
-        return ZooKeeperJute.read(written(out -> PeerCodec.write(message, out)), new QuorumPacket()).getData();
+        return ZooKeeperJute.read(written(out -> PeerCodec.write(message, out)), new QuorumPacket())
+                .getData();
     }
 
     @Test
     void otherTrailingBytesAreNoFlag() {
-        byte[] fromLearner = hex("0000000b 0000000000000000 00000028" + LEARNER + TXN_LIMIT + "0000000000000007 ffffffff");
-        byte[] fromLeader = hex("00000011 0000000100000000 00000014 00010000" + EXTENSIONS + "0000000000000007 ffffffff");
+        byte[] fromLearner =
+                hex("0000000b 0000000000000000 00000028" + LEARNER + TXN_LIMIT + "0000000000000007 ffffffff");
+        byte[] fromLeader =
+                hex("00000011 0000000100000000 00000014 00010000" + EXTENSIONS + "0000000000000007 ffffffff");
 
         assertThat(PeerCodec.readFromLearner(new JuteReader(fromLearner))).isEqualTo(learnerInfo(1 << 20, false));
         assertThat(PeerCodec.readFromLeader(new JuteReader(fromLeader)))

@@ -41,7 +41,8 @@ class MissedTxnsTest {
         List<String> steps = new ArrayList<>();
         missed.deliver(
                 current,
-                (before, _, applied) -> steps.add(before.zxid().counter() + " to " + applied.tree().zxid().counter()));
+                (before, _, applied) -> steps.add(
+                        before.zxid().counter() + " to " + applied.tree().zxid().counter()));
         return steps;
     }
 

@@ -397,7 +397,11 @@ class ElectionTest {
 
         server(2).lookForLeader(Zxid.ZERO, 0, now);
         wire.clear();
-        server(2).onNotification(new ServerId(3), notification(ServerState.LEADING, server(3).vote()), now);
+        server(2)
+                .onNotification(
+                        new ServerId(3),
+                        notification(ServerState.LEADING, server(3).vote()),
+                        now);
         server(2).onNotification(new ServerId(1), suspicion, now);
 
         assertThat(wire).extracting(message -> message.notification().state()).containsExactly(ServerState.LOOKING);

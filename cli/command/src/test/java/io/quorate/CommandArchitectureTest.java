@@ -25,6 +25,7 @@ final class CommandArchitectureTest {
         "io.quorate.backup..",
         "io.quorate.command..",
         "io.quorate.doctor..",
+        "io.quorate.ensemble..",
         "io.quorate.history..",
         "io.quorate.installation..",
         "io.quorate.launch..",

@@ -140,7 +140,8 @@ public final class ClientConfiguration {
         return Boolean.parseBoolean(properties.getProperty(SECURE, "false").strip()) ? stores() : null;
     }
 
-    private Tls stores() throws CommandException {
+    /// The keys and trusted certificates, regardless of `zookeeper.client.secure`.
+    public Tls stores() throws CommandException {
         try {
             return new TlsProperties(properties).tls();
         } catch (IOException e) {

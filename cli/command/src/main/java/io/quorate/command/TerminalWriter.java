@@ -12,10 +12,14 @@ public final class TerminalWriter extends Writer {
         this.terminal = terminal;
     }
 
-    /// For tools whose output in a pipe or file is that of ZooKeeper's. The start script tells whether standard
-    /// output is a terminal.
+    /// For tools whose output in a pipe or file is that of ZooKeeper's.
     public static PrintWriter ifTerminal(PrintWriter out) {
-        return Boolean.getBoolean("quorate.terminal") ? new PrintWriter(new TerminalWriter(out), true) : out;
+        return isTerminal() ? new PrintWriter(new TerminalWriter(out), true) : out;
+    }
+
+    /// Whether standard output is a terminal, as the start script has found.
+    public static boolean isTerminal() {
+        return Boolean.getBoolean("quorate.terminal");
     }
 
     /// See no-color.org.

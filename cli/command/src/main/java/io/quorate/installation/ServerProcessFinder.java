@@ -83,21 +83,27 @@ public final class ServerProcessFinder {
     }
 
     private static boolean isServer(ProcessHandle process) {
-        String line = commandLine(process);
-        return line.isEmpty() || line.contains("QuorumPeerMain") || line.contains("ServerMain");
+        List<String> arguments = arguments(process);
+        return arguments.isEmpty() || arguments.stream().anyMatch(ServerProcessFinder::namesMainClass);
     }
 
-    /// `ProcessHandle` cuts long command lines, and class paths are long.
-    private static String commandLine(ProcessHandle process) {
+    static boolean namesMainClass(String argument) {
+        return argument.contains("QuorumPeerMain") || argument.contains("ServerMain");
+    }
+
+    /// Empty if they are unknown. `ProcessHandle` cuts long command lines, and class paths are long.
+    static List<String> arguments(ProcessHandle process) {
         Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
         try {
             if (Files.isReadable(file)) {
-                return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).replace('\0', ' ');
+                return Stream.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\0", -1))
+                        .filter(argument -> !argument.isEmpty())
+                        .toList();
             }
         } catch (IOException ignored) {
             // The process has ended.
         }
-        return process.info().commandLine().orElse("");
+        return process.info().arguments().map(List::of).orElse(List.of());
     }
 
     private static Optional<Long> byOpenFiles(ConfiguredServer configured) {
@@ -141,24 +147,27 @@ public final class ServerProcessFinder {
         Path file = configured.file().toAbsolutePath().normalize();
         return ProcessHandle.allProcesses()
                 .filter(process -> {
-                    String line = commandLine(process).strip();
-                    return (line.contains("QuorumPeerMain") || line.contains("ServerMain"))
-                            && file.equals(lastArgument(process.pid(), line));
+                    List<String> arguments = arguments(process);
+                    return arguments.stream().anyMatch(ServerProcessFinder::namesMainClass)
+                            && file.equals(lastArgument(process.pid(), arguments));
                 })
                 .map(ProcessHandle::pid)
                 .findFirst();
     }
 
-    private static @Nullable Path lastArgument(long pid, String line) {
+    private static @Nullable Path lastArgument(long pid, List<String> arguments) {
         try {
-            Path argument = Path.of(line.substring(line.lastIndexOf(' ') + 1));
-            Path cwd = Path.of("/proc", Long.toString(pid), "cwd");
-            return argument.isAbsolute()
-                    ? argument.normalize()
-                    : Files.readSymbolicLink(cwd).resolve(argument).normalize();
+            return resolve(pid, arguments.getLast());
         } catch (IOException | InvalidPathException ignored) {
             return null;
         }
+    }
+
+    /// A path as that process reads it.
+    static Path resolve(long pid, String path) throws IOException {
+        Path argument = Path.of(path);
+        Path cwd = Path.of("/proc", Long.toString(pid), "cwd");
+        return (argument.isAbsolute() ? argument : Files.readSymbolicLink(cwd).resolve(argument)).normalize();
     }
 
     /// Finds a server of another user, or one that uses another path for the directory.

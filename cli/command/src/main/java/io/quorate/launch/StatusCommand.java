@@ -4,14 +4,20 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
+import io.quorate.ensemble.ServerName;
+import io.quorate.ensemble.ServerSessions;
+import io.quorate.ensemble.StopCheck;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
+import io.quorate.runtime.failover.StopVerdict;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,7 +31,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Shows the servers of a running ensemble.",
             "Exit code 0: one of them is the leader or standalone; with --all, also each of them serves clients and"
-                    + " none is behind. 1: not so. 2: invalid arguments."
+                    + " none is behind; with --can-stop, that server can stop. 1: not so, or unknown. 2: invalid"
+                    + " arguments."
         })
 public final class StatusCommand implements Callable<Integer> {
     private static final int WIDTH = 200;
@@ -47,12 +54,31 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Return 1 also if a server does not serve clients, or is behind.")
     private boolean all;
 
-    @Option(names = "--json", description = "Print each server as a JSON object on one line.")
+    @Option(names = "--json", description = "Print each server, or the answer, as a JSON object on one line.")
     private boolean json;
+
+    @Option(
+            names = "--can-stop",
+            paramLabel = "SERVER",
+            description = "Say instead whether the ensemble keeps its quorum if this server stops now. SERVER is its"
+                    + " id, or the host:port of its client port. Opens a short session with each server.")
+    private @Nullable String stopping;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "With --can-stop: ask again for this long, while the answer can still become yes.")
+    private @Nullable Integer waitSeconds;
 
     @Override
     public Integer call() {
         try {
+            if (stopping != null) {
+                return canStop(ServerName.parse(stopping));
+            }
+            if (waitSeconds != null) {
+                throw new CommandException("--wait needs --can-stop SERVER.");
+            }
             List<ServerAddress> addresses = servers.addresses();
             Probe probe = client.read().probe();
             List<RunningServer> replies = RunningServer.askBriefly(addresses, probe);
@@ -68,6 +94,24 @@ public final class StatusCommand implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return 1;
         }
+    }
+
+    private int canStop(ServerName name) throws CommandException, InterruptedException {
+        int seconds = waitSeconds == null ? 0 : waitSeconds;
+        if (all) {
+            throw new CommandException("Use either --all or --can-stop.");
+        }
+        if (seconds < 0) {
+            throw new CommandException("--wait is " + seconds + "; expected 0 or more seconds.");
+        }
+        StopCheck check = StopCheck.await(
+                servers.addresses(),
+                name,
+                new ServerSessions(client.read(), null),
+                Duration.ofSeconds(seconds),
+                first -> spec.commandLine().getErr().println(first.sentence() + " Waiting up to " + seconds + " s."));
+        spec.commandLine().getOut().println(json ? StatusJson.line(check) : check.sentence());
+        return check.answer() == StopVerdict.Answer.YES ? 0 : 1;
     }
 
     private void print(List<RunningServer> replies) {

@@ -170,6 +170,7 @@ public final class MigrateCommand implements Callable<Integer> {
         MigrationState progress = new MigrationState(stateFile(), direction);
         Migration migration = new Migration(
                 plan,
+                configuration,
                 probe,
                 direction,
                 progress,

@@ -1,5 +1,10 @@
 package io.quorate.migrate;
 
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
+import io.quorate.ensemble.ServerName;
+import io.quorate.ensemble.ServerSessions;
+import io.quorate.ensemble.StopCheck;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.migrate.MigrationState.Progress;
 import io.quorate.model.Zxid;
@@ -26,6 +31,7 @@ final class Migration {
     record Timing(Duration timeout, Duration settling) {}
 
     private final MigrationPlan plan;
+    private final ClientConfiguration client;
     private final Probe probe;
     private final Direction direction;
     private final MigrationState progress;
@@ -35,12 +41,14 @@ final class Migration {
 
     Migration(
             MigrationPlan plan,
+            ClientConfiguration client,
             Probe probe,
             Direction direction,
             MigrationState progress,
             Timing pace,
             Consumer<String> say) {
         this.plan = plan;
+        this.client = client;
         this.probe = probe;
         this.direction = direction;
         this.progress = progress;
@@ -117,6 +125,7 @@ final class Migration {
             EnsembleStatus unused = await(
                     "The ensemble is not healthy, so " + server.name() + " was not stopped",
                     now -> now.problem(Optional.empty()));
+            awaitCanStop(server);
         }
         boolean mayBeComing = away && progress.of(server) == Progress.STARTING;
         if (mayBeComing && progress.isReversed()) {
@@ -127,6 +136,28 @@ final class Migration {
         awaitOthers(before, server);
         start(server, mayBeComing && !progress.isReversed() && isStarting(server));
         progress.note(server, Progress.DONE);
+    }
+
+    /// A server that replies may still lag. If waiting cannot help, the migration continues: two servers never keep
+    /// their quorum, and a secured ensemble may admit no session of this command.
+    private void awaitCanStop(Planned server) throws MigrationAborted, InterruptedException {
+        StopCheck check;
+        try {
+            check = StopCheck.await(
+                    plan.servers().stream().map(Planned::address).toList(),
+                    new ServerName.ByAddress(server.address(), true),
+                    new ServerSessions(client, null),
+                    pace.timeout(),
+                    first -> say.accept("  can it stop? " + first.sentence() + " Waiting."));
+        } catch (CommandException e) {
+            say.accept("  can it stop? Cannot tell. " + e.sentence());
+            return;
+        }
+        if (check.mayChange()) {
+            throw new MigrationAborted(server.name() + " could not stop safely within "
+                    + pace.timeout().toSeconds() + " s. " + check.reason() + " Nothing else was changed.");
+        }
+        say.accept("  can it stop? " + check.sentence());
     }
 
     /// A server that an earlier run has started may be running without serving clients.

@@ -1,23 +1,18 @@
 package io.quorate.migrate;
 
 import io.quorate.client.Client;
-import io.quorate.client.ClientSettings;
-import io.quorate.client.ConnectString;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
-import io.quorate.client.Sasl;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
 import io.quorate.doctor.findings.Findings;
+import io.quorate.ensemble.ServerSessions;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.model.ZnodePath;
 import io.quorate.operation.ZooKeeperLimits;
-import io.quorate.probe.Probe;
-import io.quorate.probe.RunningServer;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Credentials;
 import io.quorate.subtree.ZnodePaths;
 import java.util.ArrayDeque;
@@ -66,14 +61,21 @@ final class TreeCheck {
     /// @param levels how deep trees may be
     static void examine(String server, ClientConfiguration configuration, int levels, Findings findings)
             throws InterruptedException {
-        try (Client client = Client.open(settings(server, configuration), ignored -> {})) {
+        ServerSessions sessions;
+        try {
+            sessions = new ServerSessions(configuration, null);
+        } catch (CommandException e) {
+            unchecked(e.sentence().replaceFirst("\\.$", ""), findings);
+            return;
+        }
+        try (Client client = Client.open(sessions.settings(ServerAddress.parse(server)), ignored -> {})) {
             if (client.awaitConnected(CONNECT_MILLIS) != ConnectionState.CONNECTED) {
                 unchecked("no session could be opened at " + server, findings);
                 return;
             }
-            String credentials = configuration.credentials(null);
+            Credentials credentials = sessions.credentials();
             if (credentials != null) {
-                Client.await(Credentials.parse(credentials).sendWith(client));
+                Client.await(credentials.sendWith(client));
             }
             TreeCheck check = new TreeCheck(client, levels, findings);
             check.quotas();
@@ -90,25 +92,7 @@ final class TreeCheck {
             } else {
                 unchecked(server + " failed to answer: " + failure.getMessage(), findings);
             }
-        } catch (CommandException | CommandFailedException e) {
-            unchecked(String.valueOf(e.getMessage()).replaceFirst("\\.$", ""), findings);
         }
-    }
-
-    /// Uses TLS only if the four-letter words did.
-    private static ClientSettings settings(String server, ClientConfiguration configuration) throws CommandException {
-        ClientSettings plain = ClientSettings.of(ConnectString.parse(server));
-        ClientSettings secured = configuration.sessions().apply(plain);
-        Probe probe = configuration.probe();
-        ServerAddress address = plain.servers().servers().getFirst();
-        if (secured.tls() == null
-                || probe.requiresTls()
-                || RunningServer.askBriefly(address, Probe.with(secured.tls()), CONNECT_MILLIS)
-                        .answersAtAll()) {
-            return secured;
-        }
-        Sasl sasl = secured.sasl();
-        return sasl == null ? plain : plain.withSasl(sasl);
     }
 
     private static void unchecked(String reason, Findings findings) {

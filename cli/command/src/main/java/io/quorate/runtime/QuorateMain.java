@@ -3,6 +3,7 @@ package io.quorate.runtime;
 import io.quorate.backup.BackupCommand;
 import io.quorate.backup.RestoreCommand;
 import io.quorate.doctor.DoctorCommand;
+import io.quorate.ensemble.LeaderCommand;
 import io.quorate.history.HistoryCommand;
 import io.quorate.launch.RehearseCommand;
 import io.quorate.launch.StatusCommand;
@@ -34,6 +35,7 @@ public final class QuorateMain implements Callable<Integer> {
     private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
             StatusCommand.class,
+            LeaderCommand.class,
             TopCommand.class,
             DoctorCommand.class,
             MigrateCommand.class,

@@ -4,6 +4,7 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.ThreeServers;
 import io.quorate.model.Zxid;
 import io.quorate.tree.Tree;
 import java.io.RandomAccessFile;

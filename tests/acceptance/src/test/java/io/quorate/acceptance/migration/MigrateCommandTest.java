@@ -90,7 +90,8 @@ final class MigrateCommandTest {
         assertThat(stopped.exitCode()).isEqualTo(1);
         String said = stopped.out().replace('\n', ' ');
         assertThat(said)
-                .contains("Step 2 of 3")
+                // First among ZooKeeper's servers, then in a mixed ensemble.
+                .containsPattern("can it stop\\? Yes.*Step 2 of 3.*can it stop\\? Yes")
                 .contains("Stopped: server " + second + " ")
                 .contains("was started and does not serve after 15 s")
                 .contains("To go back: stop it")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
+import io.quorate.harness.Eventually;
 import java.util.List;
 import org.junit.jupiter.api.function.Executable;
 
@@ -23,7 +24,15 @@ final class SecuredCommands {
 
     /// With the client configuration. The first creates `/app`, which the others read.
     List<Executable> thatWork() {
-        return List.of(this::shell, this::status, this::top, this::doctor, this::migrate, this::lock, this::backup);
+        return List.of(
+                this::shell,
+                this::status,
+                this::top,
+                this::doctor,
+                this::migrate,
+                this::lock,
+                this::backup,
+                this::leader);
     }
 
     /// The same for commands that share their code with those, or open no connection.
@@ -94,6 +103,20 @@ final class SecuredCommands {
                         .run()
                         .succeeded())
                 .contains("LEADING", "FOLLOWING");
+    }
+
+    /// Finds the admin port and its token. Neither of two voters can stop.
+    private void leader() {
+        String first = ensemble.first().address();
+        Eventually.passes(
+                "server 1 leads",
+                () -> assertThat(quorate("leader", "1", "--server", first)).startsWith("Server 1 is the leader "));
+        Eventually.passes("the voters are known", () -> {
+            Outcome outcome = configured("quorate", "status", "--can-stop", "2", "--json", "--server", first)
+                    .run();
+            assertThat(outcome.out()).contains("\"verdict\":\"never\"", "\"in_sync\":[1,2]");
+            assertThat(outcome.exitCode()).isEqualTo(1);
+        });
     }
 
     private void zkServerStatus() {

@@ -1,4 +1,4 @@
-package io.quorate.backup;
+package io.quorate.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,21 +24,25 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
 /// An ensemble in this JVM, on real ports, each server with a `dataLogDir`.
-final class ThreeServers implements AutoCloseable {
-    static final List<Integer> IDS = List.of(1, 2, 3);
+public final class ThreeServers implements AutoCloseable {
+    public static final List<Integer> IDS = List.of(1, 2, 3);
 
     private final Path directory;
     private final Map<Integer, Server> running = new TreeMap<>();
+    private final Map<Integer, Integer> clientPorts = new TreeMap<>();
+    private final Map<Integer, Integer> adminPorts = new TreeMap<>();
     private final List<Socket> reservations = new ArrayList<>();
     private final List<Integer> halts = new CopyOnWriteArrayList<>();
 
-    ThreeServers(Path directory, String settings) throws IOException {
+    public ThreeServers(Path directory, String settings) throws IOException {
         this.directory = directory;
         var members = new StringBuilder();
         for (int id : IDS) {
             members.append("server.%d=127.0.0.1:%d:%d%n".formatted(id, reservePort(), reservePort()));
         }
         for (int id : IDS) {
+            clientPorts.put(id, reservePort());
+            adminPorts.put(id, reservePort());
             Files.createDirectories(data(id));
             Files.writeString(data(id).resolve("myid"), id + "\n");
             Files.writeString(config(id), """
@@ -54,8 +58,19 @@ final class ThreeServers implements AutoCloseable {
                     dataDir=%s
                     dataLogDir=%s
                     %s%s
-                    """.formatted(reservePort(), data(id), log(id), members, settings));
+                    """.formatted(clientPorts.get(id), data(id), log(id), members, settings));
         }
+    }
+
+    /// Before the start: opens the admin ports, and allows only the default four-letter word.
+    public ThreeServers withDefaultAccess() throws IOException {
+        for (int id : IDS) {
+            String text = Files.readString(config(id))
+                    .replace("admin.enableServer=false", "admin.serverPort=" + adminPort(id))
+                    .replace("4lw.commands.whitelist=*\n", "");
+            Files.writeString(config(id), text);
+        }
+        return this;
     }
 
     /// A socket that is bound and does not listen keeps the port from others, and lets a server listen on it.
@@ -67,24 +82,36 @@ final class ThreeServers implements AutoCloseable {
         return socket.getLocalPort();
     }
 
-    Path config(int id) {
+    public Path config(int id) {
         return directory.resolve("zoo" + id + ".cfg");
     }
 
-    Path data(int id) {
+    public Path data(int id) {
         return directory.resolve("data" + id);
     }
 
-    Path log(int id) {
+    public Path log(int id) {
         return directory.resolve("log" + id);
     }
 
-    String address() {
-        return "127.0.0.1:" + Objects.requireNonNull(running.get(leader())).clientPort();
+    public String address() {
+        return address(leader());
+    }
+
+    public String address(int id) {
+        return "127.0.0.1:" + clientPorts.get(id);
+    }
+
+    public String connectString() {
+        return String.join(",", IDS.stream().map(this::address).toList());
+    }
+
+    public int adminPort(int id) {
+        return Objects.requireNonNull(adminPorts.get(id));
     }
 
     /// Starts those that do not run, and waits until all serve.
-    ThreeServers start() throws InvalidConfigException {
+    public ThreeServers start() throws InvalidConfigException {
         for (int id : IDS) {
             if (!running.containsKey(id)) {
                 var config = ConfigReader.read(List.of(config(id).toString()), new Properties());
@@ -103,7 +130,7 @@ final class ThreeServers implements AutoCloseable {
         }
     }
 
-    int leader() {
+    public int leader() {
         return running.entrySet().stream()
                 .filter(server -> server.getValue().status().state() == ServerState.LEADING)
                 .findFirst()
@@ -111,17 +138,21 @@ final class ThreeServers implements AutoCloseable {
                 .getKey();
     }
 
-    void restartLeader() throws InvalidConfigException {
-        Objects.requireNonNull(running.remove(leader())).close();
+    public void restartLeader() throws InvalidConfigException {
+        stop(leader());
         start();
     }
 
-    void stop() {
+    public void stop(int id) {
+        Objects.requireNonNull(running.remove(id)).close();
+    }
+
+    public void stop() {
         running.values().forEach(Server::close);
         running.clear();
     }
 
-    ZooKeeper connect() throws IOException, InterruptedException {
+    public ZooKeeper connect() throws IOException, InterruptedException {
         var connected = new CountDownLatch(1);
         var client = new ZooKeeper(address(), 40_000, event -> {
             if (event.getState() == KeeperState.SyncConnected) {

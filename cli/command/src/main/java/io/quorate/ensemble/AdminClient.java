@@ -1,0 +1,208 @@
+package io.quorate.ensemble;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.client.Tls;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
+import io.quorate.command.PrintableText;
+import io.quorate.model.ServerId;
+import io.quorate.shell.session.Credentials;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// Sends commands to the admin port of one server.
+public final class AdminClient {
+    private static final int CONNECT_MILLIS = 3_000;
+
+    /// Longer than a server waits for a change of leader.
+    private static final int REPLY_MILLIS = 20_000;
+
+    private static final int MAX_REPLY_BYTES = 1 << 16;
+
+    private final AdminPort port;
+    private final ClientConfiguration configuration;
+    private final @Nullable Credentials credentials;
+
+    /// @param fields the numbers and texts at the top of a JSON reply
+    private record Reply(int status, boolean asksForToken, Map<String, String> fields) {
+        boolean isForbidden() {
+            return !asksForToken && (status == 401 || status == 403);
+        }
+    }
+
+    public AdminClient(AdminPort port, ClientConfiguration configuration, @Nullable Credentials credentials) {
+        this.port = port;
+        this.configuration = configuration;
+        this.credentials = credentials;
+    }
+
+    /// Whether the port belongs to this server, as far as it tells without credentials. Another program, or a server
+    /// of another ensemble, may have the default port.
+    boolean belongsTo(Contact contact) throws CommandException {
+        try {
+            Reply reply = send("GET", "configuration", null);
+            String id = reply.fields().getOrDefault("server_id", "");
+            if (reply.asksForToken()) {
+                throw tokenProblem();
+            }
+            return id.matches("\\d{1,18}")
+                    && contact.session().isMadeBy(new ServerId(Long.parseLong(id)))
+                    && (port.https()
+                            || Integer.toString(contact.address().port())
+                                    .equals(reply.fields().get("client_port")));
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+
+    /// Returns when `server` leads.
+    ///
+    /// @return the former leader, if the server names it
+    /// @throws CommandException with the reason and the remedy
+    public Optional<String> changeLeader(ServerId server) throws CommandException {
+        Reply reply = sendAuthorized("leader_change?server=" + server);
+        if (reply.asksForToken()) {
+            throw tokenProblem();
+        }
+        if (reply.isForbidden()) {
+            throw new CommandException("Not allowed: a change of leader needs all permissions on the znode /. "
+                    + (credentials == null ? "Give" : "This user lacks them, or the password is wrong. Give")
+                    + " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of a user who has them, or"
+                    + " of the super user.");
+        }
+        if (reply.status() == 200 && server.toString().equals(reply.fields().get("leader_id"))) {
+            return Optional.ofNullable(reply.fields().get("previous_leader_id"));
+        }
+        String error = reply.fields().getOrDefault("error", "");
+        throw new CommandException(
+                reply.status() != 200 && !error.isEmpty()
+                        ? PrintableText.of(error)
+                        : port + " has no command " + port.commandsPath() + "/leader_change (HTTP " + reply.status()
+                                + "). ZooKeeper and earlier releases lack it. Name the admin port of another server"
+                                + " with --admin HOST:PORT.");
+    }
+
+    /// A request has one identity, so each is tried in turn.
+    private Reply sendAuthorized(String command) throws CommandException {
+        List<String> identities = new ArrayList<>();
+        if (credentials != null) {
+            identities.add(credentials.scheme() + " " + new String(credentials.secret(), StandardCharsets.UTF_8));
+        }
+        if (port.https()) {
+            identities.add("x509");
+        }
+        try {
+            for (String identity : identities) {
+                Reply reply = send("POST", command, identity);
+                if (!reply.isForbidden()) {
+                    return reply;
+                }
+            }
+            return send("POST", command, "ip");
+        } catch (SSLException e) {
+            throw new CommandException("TLS with " + port + " fails: " + e.getMessage() + ". Give"
+                    + " --client-configuration FILE with zookeeper.ssl.trustStore.location and, if the port requires a"
+                    + " certificate, zookeeper.ssl.keyStore.location.");
+        } catch (IOException e) {
+            throw new CommandException("The admin port " + port + " does not reply: " + e.getMessage() + ". By default"
+                    + " it accepts connections from its own machine only (admin.serverAddress). With"
+                    + " admin.forceHttps, use --admin https://HOST:PORT.");
+        }
+    }
+
+    private CommandException tokenProblem() {
+        return new CommandException(
+                port.token() == null
+                        ? port + " requires its token. Give --token-file FILE with a copy of the server's"
+                                + " admin.tokenPath; with hardened=true that is admin.token in its dataDir."
+                        : port + " rejects the token in " + port.token() + ". Each server has its own.");
+    }
+
+    private Reply send(String method, String command, @Nullable String identity) throws IOException, CommandException {
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(port.url(command)).toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            if (http instanceof HttpsURLConnection https) {
+                secure(https, configuration.stores());
+            }
+            http.setRequestMethod(method);
+            http.setConnectTimeout(CONNECT_MILLIS);
+            http.setReadTimeout(REPLY_MILLIS);
+            http.setInstanceFollowRedirects(false);
+            setHeaders(http, identity);
+            int status = http.getResponseCode();
+            try (InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+                return new Reply(
+                        status,
+                        status == 401 && "Bearer".equals(http.getHeaderField("WWW-Authenticate")),
+                        body == null ? Map.of() : fields(body.readNBytes(MAX_REPLY_BYTES)));
+            }
+        } finally {
+            http.disconnect();
+        }
+    }
+
+    @SuppressWarnings("UnsafeHostnameVerifier") // the client configuration has turned the check off
+    private static void secure(HttpsURLConnection https, Tls tls) {
+        https.setSSLSocketFactory(tls.context().getSocketFactory());
+        if (!tls.verifiesHost()) {
+            https.setHostnameVerifier((host, session) -> true);
+        }
+    }
+
+    /// The token goes into a cookie, as the identity needs the header `Authorization`.
+    private void setHeaders(HttpURLConnection http, @Nullable String identity) throws CommandException {
+        Path file = port.token();
+        try {
+            if (identity != null) {
+                http.setRequestProperty("Authorization", identity);
+            }
+            if (file != null) {
+                http.setRequestProperty(
+                        "Cookie", "quorate-token=" + Files.readString(file).strip());
+            }
+        } catch (IOException e) {
+            throw new CommandException("Cannot read the token of " + port + " in " + file + ". Run this command as"
+                    + " the server's user, or give --token-file FILE.");
+        } catch (IllegalArgumentException e) {
+            // Its message would show the secret.
+            throw new CommandException("The token and the credentials must be one line each.");
+        }
+    }
+
+    /// Empty if the body is no JSON object.
+    private static Map<String, String> fields(byte[] body) {
+        Map<String, String> fields = new HashMap<>();
+        try (JsonParser json = new JsonFactory().createParser(body)) {
+            if (json.nextToken() == JsonToken.START_OBJECT) {
+                while (json.nextToken() == JsonToken.FIELD_NAME) {
+                    String name = json.currentName();
+                    JsonToken value = json.nextToken();
+                    if (value.isNumeric() || value == JsonToken.VALUE_STRING) {
+                        fields.put(name, json.getText());
+                    }
+                    json.skipChildren();
+                }
+            }
+            return fields;
+        } catch (IOException ignored) {
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.ensemble;
+
+import io.quorate.client.Client;
+import io.quorate.client.ConnectionState;
+import io.quorate.client.Failure;
+import io.quorate.client.RequestException;
+import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.installation.ServerRelease;
+import io.quorate.model.SessionId;
+import io.quorate.probe.FourLetterWord;
+import io.quorate.probe.RunningServer;
+import io.quorate.shell.session.Credentials;
+import io.quorate.zab.quorum.ConfigLines;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.MalformedConfigException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// What one client port shows.
+///
+/// A server is in sync if it opens a session and completes a `sync` in time. Both pass through the leader and wait
+/// for all earlier txns, so a server that is frozen, lags or has lost its leader fails, even if it replies to `srvr`.
+///
+/// @param session its id begins with that of the server; `NONE` if no session was opened
+/// @param config the members of the ensemble; null unless the server is a member and in sync
+/// @param obstacle why this command cannot check the running server, and what to do; empty if it can
+record Contact(
+        RunningServer server, SessionId session, @Nullable EnsembleConfig config, String obstacle) {
+    private static final int TIMEOUT_MILLIS = 3_000;
+    private static final String CONFIG = "/zookeeper/config";
+
+    /// Blocks until the server has replied or timed out.
+    static Contact make(ServerAddress address, ServerSessions sessions) throws InterruptedException {
+        RunningServer server = RunningServer.askBriefly(address, sessions.probe(), TIMEOUT_MILLIS);
+        if (!server.isServing() || server.is("read-only") || server.is("standalone")) {
+            String obstacle = server.refusal()
+                    .map(refusal -> refusal.reason() + ". " + refusal.remedy())
+                    .orElse("");
+            return new Contact(server, SessionId.NONE, null, obstacle);
+        }
+        Client client = Client.open(
+                sessions.settings(address).withRequestTimeout(Duration.ofMillis(TIMEOUT_MILLIS)), ignored -> {});
+        Contact contact = null;
+        try {
+            contact = inSession(server, client, sessions.credentials());
+            return contact;
+        } finally {
+            if (contact != null && contact.isInSync()) {
+                client.close();
+            } else {
+                // A server that lags would delay the answer once more.
+                Thread.ofVirtual().name("close-session").start(client::close);
+            }
+        }
+    }
+
+    private static Contact inSession(RunningServer server, Client client, @Nullable Credentials credentials)
+            throws InterruptedException {
+        ConnectionState state = client.awaitConnected(TIMEOUT_MILLIS);
+        String obstacle = "";
+        try {
+            if (state.isConnected()) {
+                if (credentials != null) {
+                    Client.await(credentials.sendWith(client));
+                }
+                Client.await(client.sync("/"));
+                byte[] text = Client.await(client.getData(CONFIG, false)).data();
+                EnsembleConfig config = ConfigLines.parse(text == null ? "" : new String(text, StandardCharsets.UTF_8));
+                return new Contact(server, client.sessionId(), config, "");
+            }
+            obstacle = state == ConnectionState.AUTH_FAILED ? obstacle(Failure.AUTH_FAILED) : "";
+        } catch (RequestException e) {
+            obstacle = obstacle(e.failure());
+        } catch (MalformedConfigException e) {
+            obstacle = "its " + CONFIG + " is invalid: " + e.getMessage() + ".";
+        }
+        return new Contact(server, client.sessionId(), null, obstacle);
+    }
+
+    private static String obstacle(@Nullable Failure failure) {
+        return switch (failure) {
+            case SESSION_CLOSED_REQUIRE_AUTH -> "it closes the session. " + ClientConfiguration.AUTHENTICATION_ADVICE;
+            case AUTH_FAILED -> "it rejects the login. Check the credentials in the client configuration.";
+            case NO_AUTH ->
+                "this client may not read " + CONFIG + ". Set " + ClientConfiguration.AUTH_VARIABLE
+                        + "=USER:PASSWORD to a user who may.";
+            case NO_NODE -> "it has no " + CONFIG + ", which needs ZooKeeper 3.5 or later.";
+            case null, default -> "";
+        };
+    }
+
+    ServerAddress address() {
+        return server.address();
+    }
+
+    boolean isInSync() {
+        return config != null;
+    }
+
+    boolean isQuorate() {
+        return server.version().filter(ServerRelease::isQuorate).isPresent();
+    }
+
+    /// Why it is not in sync, as the rest of a sentence that begins with its name.
+    String problem() {
+        if (!obstacle.isEmpty()) {
+            return "cannot be checked";
+        }
+        if (!server.answersAtAll()) {
+            return "does not reply";
+        }
+        if (server.is("standalone")) {
+            return "is standalone";
+        }
+        if (server.is("read-only")
+                || FourLetterWord.isNotServing(server.answers().getOrDefault("srvr", ""))) {
+            return "has no leader";
+        }
+        return server.isServing() ? "completes no sync within " + TIMEOUT_MILLIS / 1000 + " s" : "serves no clients";
+    }
+}

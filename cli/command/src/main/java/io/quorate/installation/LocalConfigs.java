@@ -1,0 +1,64 @@
+package io.quorate.installation;
+
+import io.quorate.command.CommandException;
+import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.configuration.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The configurations of servers on this machine, with their system properties applied.
+public final class LocalConfigs {
+    private LocalConfigs() {}
+
+    /// @param arguments the server's command line, as far as it is known
+    public static ServerConfig read(Path file, List<String> arguments) throws CommandException {
+        try {
+            List<String> flags = new ArrayList<>(JvmFlags.beside(file).words());
+            flags.addAll(arguments);
+            return ForeignConfig.read(file, new JvmFlags(List.of(), flags).properties())
+                    .config();
+        } catch (IOException | InvalidConfigException e) {
+            throw new CommandException("Cannot use " + file + ": " + e.getMessage());
+        }
+    }
+
+    /// Those of the running server processes that this user can read and trust.
+    public static List<ServerConfig> running() {
+        Optional<String> user = ProcessHandle.current().info().user();
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> of(process, user).stream())
+                .toList();
+    }
+
+    /// A configuration says where secrets are read and sent, and anybody can start a process that looks like a server.
+    /// So the process must be this user's, or the file must be root's.
+    private static Optional<ServerConfig> of(ProcessHandle process, Optional<String> user) {
+        List<String> arguments = ServerProcessFinder.arguments(process);
+        if (arguments.size() < 2 || !ServerProcessFinder.namesMainClass(arguments.get(arguments.size() - 2))) {
+            return Optional.empty();
+        }
+        try {
+            Path file = ServerProcessFinder.resolve(process.pid(), arguments.getLast());
+            if (user.isPresent() && process.info().user().equals(user)) {
+                return Optional.of(read(file, arguments));
+            }
+            Path real = file.toRealPath();
+            return isRoots(real) && isRoots(real.resolveSibling("."))
+                    ? Optional.of(read(real, List.of()))
+                    : Optional.empty();
+        } catch (IOException | InvalidPathException | CommandException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isRoots(Path path) throws IOException {
+        return Files.getOwner(path).getName().equals("root")
+                && !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_WRITE);
+    }
+}

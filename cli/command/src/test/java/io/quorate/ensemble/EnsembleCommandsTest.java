@@ -1,0 +1,183 @@
+package io.quorate.ensemble;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.command.CommandRun;
+import io.quorate.command.ThreeServers;
+import io.quorate.launch.StatusCommand;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `status --can-stop` and `leader` with real servers, the default whitelist, and no client ports in the server lines.
+final class EnsembleCommandsTest {
+    /// Only `syncLimit` applies, so that a busy machine causes no change of leader.
+    private static final String SETTINGS = "leaderTimeoutMillis=0\n";
+
+    @TempDir
+    private Path directory;
+
+    private static CommandRun canStop(String servers, Object server, Object... options) {
+        return CommandRun.of(
+                new StatusCommand(),
+                Stream.concat(Stream.of("--server", servers, "--can-stop", server), Stream.of(options))
+                        .toArray());
+    }
+
+    /// @param defaultAdminPort stands for port 8080
+    private static CommandRun leader(int defaultAdminPort, Object... arguments) {
+        return CommandRun.of(new LeaderCommand(defaultAdminPort), arguments);
+    }
+
+    /// On a busy machine, a server may miss the timeout of one check, or be out of sync for a moment.
+    private static String untilItSays(String text, Supplier<CommandRun> command) {
+        for (int tries = 1; ; tries++) {
+            CommandRun run = command.get();
+            String said = "exit " + run.exitCode() + ": " + run.out() + run.err();
+            if (said.contains(text) || tries == 20) {
+                assertThat(said).contains(text);
+                return said;
+            }
+        }
+    }
+
+    @Test
+    void aFollowerThatIsStoppedOrOnlyRepliesToSrvrDoesNotCount() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, SETTINGS)
+                        .withDefaultAccess()
+                        .start();
+                ServerSocket lagging = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            String all = servers.connectString();
+            assertThat(canStop(all, servers.address(2), "--wait", 60).succeeded())
+                    .isEqualTo("Yes. A quorum remains in sync: servers 1, 3.\n");
+            untilItSays(
+                    "exit 1: Cannot tell. The state of servers 2 and 3 is not known; name all servers in --server.",
+                    () -> canStop(servers.address(1), 1));
+
+            int leader = servers.leader();
+            int gone = leader == 1 ? 2 : 1;
+            servers.stop(gone);
+            assertThat(canStop(all, gone, "--json", "--wait", 60).succeeded())
+                    .startsWith("{\"can_stop\":true,\"verdict\":\"yes\",\"reason\":\"A quorum remains")
+                    .contains("\"server_id\":" + gone + ",\"in_sync\":[");
+            untilItSays(
+                    "exit 1: No. No quorum remains without server " + leader + ": server " + gone + " is not in sync ("
+                            + servers.address(gone) + " does not reply).",
+                    () -> canStop(all, leader));
+
+            Thread.ofVirtual().start(() -> replyOnlyToSrvr(lagging));
+            String address = "127.0.0.1:" + lagging.getLocalPort();
+            assertThat(untilItSays(
+                            address + " completes no sync",
+                            () -> canStop(all.replace(servers.address(gone), address), leader)))
+                    .startsWith("exit 1: ");
+
+            servers.start();
+            assertThat(canStop(all, leader, "--wait", 60).succeeded()).startsWith("Yes. ");
+        }
+    }
+
+    private static void replyOnlyToSrvr(ServerSocket listener) {
+        while (!listener.isClosed()) {
+            try (Socket socket = listener.accept()) {
+                if (Arrays.equals(socket.getInputStream().readNBytes(4), "srvr".getBytes(US_ASCII))) {
+                    socket.getOutputStream().write("Zxid: 0x7f00000000\nMode: follower\n".getBytes(US_ASCII));
+                }
+            } catch (IOException _) {
+                // The test or the client has closed it.
+            }
+        }
+    }
+
+    @Test
+    void theLeaderChangesForThoseWhoMayChangeIt() throws Exception {
+        Path token = Files.writeString(directory.resolve("token"), "secret\n");
+        try (ThreeServers servers = new ThreeServers(directory, SETTINGS + "admin.tokenPath=" + token + "\n")
+                .withDefaultAccess()
+                .start()) {
+            String all = servers.connectString();
+            int port = servers.adminPort(2);
+            int first = servers.leader();
+            int next = first % 3 + 1;
+            untilItSays(
+                    "exit 0: Server " + first + " (" + servers.address(first) + ") is the leader.\n",
+                    () -> leader(port, "--server", all));
+            untilItSays("exit 0: Server " + first + " is the leader already.", () -> leader(port, first, "-s", all));
+            untilItSays("exit 1: The ensemble has no server 7;", () -> leader(port, 7, "-s", all));
+            untilItSays("requires its token. Give --token-file", () -> leader(port, next, "-s", all));
+            assertThat(leader(
+                                    port,
+                                    next,
+                                    "--admin",
+                                    "127.0.0.1:" + port,
+                                    "--token-file",
+                                    servers.data(1).resolve("myid"))
+                            .refused())
+                    .contains("rejects the token in ");
+
+            untilItSays(
+                    "exit 0: Server " + next + " is the leader now, in place of server " + first + ".\n",
+                    () -> leader(port, servers.address(next), "-s", all, "--token-file", token));
+            assertThat(servers.start().leader()).isEqualTo(next);
+
+            ZooKeeper client = servers.connect();
+            try {
+                client.addAuthInfo("digest", "alice:wonder".getBytes(US_ASCII));
+                var _ = client.setACL("/", new ArrayList<>(ZooDefs.Ids.CREATOR_ALL_ACL), -1);
+            } finally {
+                client.close();
+            }
+            Path config = servers.config(next);
+            assertThat(leader(port, first, "--config", config).refused())
+                    .startsWith("Not allowed: ")
+                    .contains("--auth USER:PASSWORD");
+            servers.stop(6 - first - next);
+            assertThat(leader(port, 6 - first - next, "--config", config, "--auth", "alice:wonder")
+                            .refused())
+                    .startsWith("Cannot change the leader: ");
+            untilItSays(
+                    "exit 0: Server " + first + " is the leader now",
+                    () -> leader(port, first, "--config", config, "--auth", "alice:wonder"));
+        }
+    }
+
+    @Test
+    void anAdminPortThatIsOffOrClosedIsExplained() throws Exception {
+        try (ThreeServers stopped = new ThreeServers(directory, "")) {
+            int closed = stopped.adminPort(1);
+            assertThat(leader(closed, 2, "--config", stopped.config(1)).refused())
+                    .contains("The admin port is off in ", "Remove admin.enableServer=false");
+            assertThat(leader(closed, 2, "--admin", "127.0.0.1:" + closed).refused())
+                    .contains("does not reply", "admin.serverAddress");
+            assertThat(leader(closed, "--server", stopped.address(1)).refused())
+                    .startsWith("No leader was found: " + stopped.address(1) + " does not reply.");
+        }
+    }
+
+    @Test
+    void invalidArgumentsEndWithExitCode2() {
+        for (String server : List.of("a,b", "zk1:port", "-1", "")) {
+            assertThat(CommandRun.of(new StatusCommand(), "--can-stop=" + server)
+                            .failed(2))
+                    .startsWith("SERVER");
+        }
+        assertThat(CommandRun.of(new StatusCommand(), "--wait", 5).failed(2)).contains("needs --can-stop");
+        assertThat(CommandRun.of(new LeaderCommand(), 1, "--admin", "ftp://zk1").failed(2))
+                .startsWith("--admin is ");
+        assertThat(CommandRun.of(new LeaderCommand(), 1, "--auth", "alice").failed(2))
+                .contains("user:password");
+    }
+}

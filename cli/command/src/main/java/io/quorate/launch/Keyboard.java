@@ -8,7 +8,7 @@ import java.util.Queue;
 
 /// Commands that a user types while an ensemble is up.
 final class Keyboard {
-    private static final String KNOWN = "Known here are: stop N, kill N, start N, quit.";
+    private static final String KNOWN = "Known here are: stop N, kill N, start N, leader N, quit.";
 
     private Keyboard() {}
 
@@ -16,6 +16,8 @@ final class Keyboard {
         record Start(int id) implements Request {}
 
         record Stop(int id, boolean force) implements Request {}
+
+        record Lead(int id) implements Request {}
 
         /// @param answer printed in reply; may be empty
         record Nothing(String answer) implements Request {}
@@ -61,6 +63,7 @@ final class Keyboard {
             case "start" -> new Request.Start(id);
             case "stop" -> new Request.Stop(id, false);
             case "kill" -> new Request.Stop(id, true);
+            case "leader" -> new Request.Lead(id);
             default -> new Request.Nothing(KNOWN);
         };
     }

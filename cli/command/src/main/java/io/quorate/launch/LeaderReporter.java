@@ -7,21 +7,28 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reports which server has won an election and why, based on the servers' logs and replies.
+/// Reports which server has become the leader and why, based on the servers' logs and replies.
 final class LeaderReporter {
     private static final Pattern VOTE = Pattern.compile("now votes for (\\d+), as \\d+ says: (.*)");
+    private static final Pattern HAND_OVER = Pattern.compile("hands over the leadership to (\\d+)(.*)");
 
-    /// Why servers changed their vote, by the id of the new candidate.
+    /// Why a server may become the leader, by its id.
     private final Map<Integer, String> reasons = new HashMap<>();
 
     private int leader;
     private long epoch;
 
-    /// @param sentence what a server has logged about an election
-    void onElectionLog(String sentence) {
+    /// @param sentence what `server` has logged about an election
+    void onElectionLog(int server, String sentence) {
         Matcher vote = VOTE.matcher(sentence);
         if (vote.matches()) {
             reasons.put(Integer.parseInt(vote.group(1)), vote.group(2));
+        }
+        Matcher handOver = HAND_OVER.matcher(sentence);
+        if (handOver.matches()) {
+            reasons.put(
+                    Integer.parseInt(handOver.group(1)),
+                    "server " + server + " handed over" + handOver.group(2).replaceFirst("^:", ", as"));
         }
     }
 

@@ -1,13 +1,23 @@
 package io.quorate.launch;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
+import io.quorate.ensemble.AdminClient;
+import io.quorate.ensemble.AdminPort;
+import io.quorate.ensemble.ServerSessions;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.LocalConfigs;
+import io.quorate.model.ServerId;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
+import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /// One server of an ensemble on this machine. Its files are `zoo.cfg`, `data/myid`, `server.log` and `server.pid`.
@@ -72,6 +82,26 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
         ServerStatus status = ServerStatus.of(
                 RunningServer.askBriefly(new ServerAddress(HOST, clientPort), Probe.PLAIN, timeoutMillis));
         return status.state().serving() ? status.withEpoch(currentEpoch()) : status;
+    }
+
+    /// The reply to `mntr`; none if the request times out.
+    RunningServer askMetrics(int timeoutMillis) {
+        var address = new ServerAddress(HOST, clientPort);
+        try {
+            return new RunningServer(address, Map.of("mntr", Probe.PLAIN.ask(address, "mntr", timeoutMillis)), "");
+        } catch (IOException e) {
+            return new RunningServer(address, Map.of(), "no answer");
+        }
+    }
+
+    /// Asks this server's admin port, and blocks until `successor` leads.
+    void changeLeader(int successor) throws CommandException {
+        // The servers have the JVM options of this process.
+        ServerConfig config =
+                LocalConfigs.read(config(), ManagementFactory.getRuntimeMXBean().getInputArguments());
+        ClientConfiguration client = ClientConfiguration.read(null, System.getenv());
+        var unused = new AdminClient(AdminPort.of(config), client, new ServerSessions(client, null).credentials())
+                .changeLeader(new ServerId(successor));
     }
 
     /// Read from the server's files, as the reply to `srvr` does not contain it.

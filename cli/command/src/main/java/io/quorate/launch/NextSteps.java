@@ -40,9 +40,17 @@ final class NextSteps {
         }
         for (int id = 1; id <= statuses.size(); id++) {
             if (statuses.get(id - 1).state() == ServerStatus.State.LEADING) {
-                return "Type 'kill " + id + "' and Enter to kill the leader. ";
+                return "Type 'kill " + id + "' and Enter to kill the leader" + handOver(statuses) + ". ";
             }
         }
         return "";
+    }
+
+    private static String handOver(List<ServerStatus> statuses) {
+        return IntStream.rangeClosed(1, statuses.size())
+                .filter(id -> statuses.get(id - 1).state() == ServerStatus.State.FOLLOWING)
+                .mapToObj(id -> ", or 'leader " + id + "' to make it hand over")
+                .findFirst()
+                .orElse("");
     }
 }

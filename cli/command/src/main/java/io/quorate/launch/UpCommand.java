@@ -166,6 +166,6 @@ public final class UpCommand implements Callable<Integer> {
         var out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
         boolean colours = TerminalWriter.wantsColours();
         boolean dumb = "dumb".equals(System.getenv("TERM"));
-        return Boolean.getBoolean("quorate.terminal") && !dumb ? new LiveScreen(out, colours) : new PlainScreen(out);
+        return TerminalWriter.isTerminal() && !dumb ? new LiveScreen(out, colours) : new PlainScreen(out);
     }
 }

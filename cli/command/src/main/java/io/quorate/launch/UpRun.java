@@ -1,6 +1,7 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.Sentences;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.launch.ServerProcess.Lifecycle;
 import java.nio.file.Files;
@@ -33,6 +34,8 @@ final class UpRun {
     private final ElectionTutorial tutorial;
     private final List<ServerProcess> processes;
     private final LeaderReporter leaderNews = new LeaderReporter();
+    private final List<HoldReporter> holdNews;
+    private final SampleClients sampleClients = new SampleClients();
     private final Queue<String> input = new ConcurrentLinkedQueue<>();
 
     /// Servers are only started under this lock, and never after `stopping` is set.
@@ -52,6 +55,9 @@ final class UpRun {
                 .noneMatch(server -> Files.exists(server.data().resolve(ConfiguredServer.VERSION_DIRECTORY)));
         tutorial = new ElectionTutorial(ensemble.servers().size(), fresh);
         processes = ensemble.servers().stream().map(ServerProcess::new).toList();
+        holdNews = ensemble.servers().stream()
+                .map(server -> new HoldReporter(server.id()))
+                .toList();
     }
 
     /// Returns 1 when all servers have ended, 0 when the user quits. The shutdown hook stops the remaining
@@ -93,6 +99,7 @@ final class UpRun {
         synchronized (startLock) {
             if (!stopping) {
                 process.start();
+                holdNews.get(process.server().id() - 1).onStart();
                 lastStartNanos = System.nanoTime();
             }
         }
@@ -115,19 +122,26 @@ final class UpRun {
                 && processes.stream().noneMatch(process -> process.life() == Lifecycle.STOPPED);
     }
 
-    private void execute(Keyboard.Request request) throws CommandException {
+    private void execute(Keyboard.Request request) throws CommandException, InterruptedException {
         switch (request) {
             case Keyboard.Request.Start(int id) -> {
                 ServerProcess process = processes.get(id - 1);
-                if (!process.alive()) {
+                if (process.life() == Lifecycle.STOPPED && !process.awaitEnd(STOP_MILLIS)) {
+                    screen.print("server " + id + ": has not ended yet; type 'kill " + id + "' first");
+                } else if (!process.alive()) {
                     screen.print("server " + id + ": starting");
                     start(process);
                 }
             }
             case Keyboard.Request.Stop(int id, boolean force) -> {
+                List<ServerStatus> statuses = statuses();
+                if (statuses.get(id - 1).state() == ServerStatus.State.LEADING) {
+                    connectSampleClients(statuses, id);
+                }
                 screen.print("server " + id + ": " + (force ? "killing" : "stopping"));
                 processes.get(id - 1).stop(force);
             }
+            case Keyboard.Request.Lead(int id) -> handOverTo(id);
             case Keyboard.Request.Nothing(String answer) -> {
                 if (!answer.isEmpty()) {
                     screen.print(answer);
@@ -136,11 +150,47 @@ final class UpRun {
         }
     }
 
+    private void handOverTo(int id) throws InterruptedException {
+        List<ServerStatus> statuses = statuses();
+        ServerStatus.State state = statuses.get(id - 1).state();
+        if (state != ServerStatus.State.FOLLOWING) {
+            screen.print(
+                    state.ordersWrites()
+                            ? "Server " + id + " leads already."
+                            : "Server " + id + " cannot take over: it does not follow a leader.");
+            return;
+        }
+        connectSampleClients(statuses, 0);
+        screen.print("server " + id + ": asking for the leadership");
+        try {
+            processes.get(id - 1).server().changeLeader(id);
+        } catch (CommandException e) {
+            screen.print(e.sentence());
+        }
+    }
+
+    /// @param leaving the id of a server that is about to stop; 0 if there is none
+    private void connectSampleClients(List<ServerStatus> statuses, int leaving) throws InterruptedException {
+        List<LocalServer> idle = ensemble.servers().stream()
+                .filter(server -> server.id() != leaving)
+                .filter(server -> statuses.get(server.id() - 1).state().serving())
+                .filter(server -> statuses.get(server.id() - 1).connections().orElse(0) == 0)
+                .toList();
+        if (!idle.isEmpty()) {
+            screen.print("Connecting a sample client to " + (idle.size() == 1 ? "server " : "each of the servers ")
+                    + Sentences.enumerate(idle.stream().map(LocalServer::id).toList())
+                    + ", to show what clients notice.");
+        }
+        sampleClients.connect(idle);
+    }
+
     private void round() throws InterruptedException, CommandException {
+        sampleClients.closeIfDue();
+        List<ServerStatus> statuses = statuses();
+        // In this order, the logs explain all that the replies show.
         for (ServerProcess process : processes) {
             printLog(process);
         }
-        List<ServerStatus> statuses = statuses();
         if (stopping) {
             return;
         }
@@ -155,6 +205,7 @@ final class UpRun {
             explainElection(statuses);
         } else {
             news.ifPresent(sentence -> screen.print("=> " + sentence));
+            printHolds(statuses);
             if (!connectable
                     && statuses.stream().anyMatch(status -> status.state().ordersWrites())) {
                 connectable = true;
@@ -168,11 +219,20 @@ final class UpRun {
                         : List.of());
     }
 
+    private void printHolds(List<ServerStatus> statuses) {
+        for (int i = 0; i < statuses.size(); i++) {
+            LocalServer server = processes.get(i).server();
+            holdNews.get(i)
+                    .next(statuses.get(i), () -> server.askMetrics(ANSWER_MILLIS))
+                    .ifPresent(sentence -> screen.print("=> " + sentence));
+        }
+    }
+
     private void printLog(ServerProcess process) throws InterruptedException {
         int id = process.server().id();
         for (String line : process.log().newLines()) {
             LogFollower.electionMessage(line).ifPresent(sentence -> {
-                leaderNews.onElectionLog(sentence);
+                leaderNews.onElectionLog(id, sentence);
                 screen.print("server " + id + ": " + sentence);
             });
         }
@@ -205,7 +265,8 @@ final class UpRun {
     }
 
     private static ServerStatus status(ServerProcess process) {
-        if (!process.alive()) {
+        // A server that hands over before it stops takes a moment to end.
+        if (!process.alive() || process.life() == Lifecycle.STOPPED) {
             return ServerStatus.of(
                     switch (process.life()) {
                         case NOT_STARTED -> ServerStatus.State.NOT_STARTED;

@@ -11,11 +11,12 @@ final class KeyboardTest {
         assertThat(Keyboard.parse("stop 2", 3)).isEqualTo(new Request.Stop(2, false));
         assertThat(Keyboard.parse(" kill  3 ", 3)).isEqualTo(new Request.Stop(3, true));
         assertThat(Keyboard.parse("start 1", 3)).isEqualTo(new Request.Start(1));
+        assertThat(Keyboard.parse("leader 2", 3)).isEqualTo(new Request.Lead(2));
     }
 
     @Test
     void anythingElseIsAnsweredByWhatIsKnown() {
-        var known = new Request.Nothing("Known here are: stop N, kill N, start N, quit.");
+        var known = new Request.Nothing("Known here are: stop N, kill N, start N, leader N, quit.");
 
         assertThat(Keyboard.parse("help", 3)).isEqualTo(known);
         assertThat(Keyboard.parse("stop all", 3)).isEqualTo(known);

@@ -9,6 +9,7 @@ import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -86,6 +88,7 @@ final class QuorateCommandTest {
         assertThat(second.exitCode()).isEqualTo(1);
         assertThat(second.err()).contains("is already up");
         assertThat(Files.readString(log())).contains("Console: http://127.0.0.1:" + (port + 5900) + "/console/\n");
+        leaderChangesAndAClientStays(port);
         examplesGetTheirLocks(servers);
         String _ = testbed.quorate("shell", "--server", servers, "create", "/kept", "over-a-restart")
                 .succeeded();
@@ -98,6 +101,25 @@ final class QuorateCommandTest {
         assertThat(testbed.quorate("shell", "--server", servers, "get", "/kept").succeeded())
                 .contains("over-a-restart");
         stop(again);
+    }
+
+    /// One address is enough: the command finds the other servers and an admin port.
+    private void leaderChangesAndAClientStays(int port) throws Exception {
+        String first = "127.0.0.1:" + port;
+        var client = new ZooKeeper(first, 30_000, _ -> {});
+        try {
+            assertThat(client.exists("/", false)).isNotNull();
+            int next = FourLetterWord.ask(port + 1, "srvr").contains("Mode: leader") ? 3 : 2;
+            Eventually.passes(
+                    "the leader changes",
+                    () -> assertThat(testbed.quorate("leader", next, "--server", first)
+                                    .succeeded())
+                            .startsWith("Server " + next + " is the leader "));
+            awaitOutput(" handed over, as it was asked to.");
+            awaitOutput("=> Server 1 kept its ");
+        } finally {
+            client.close();
+        }
     }
 
     private void examplesGetTheirLocks(String servers) {

@@ -252,7 +252,7 @@ public final class LogCommand implements Callable<Integer> {
     private static String line(LogRecords.Entry entry) {
         try {
             LoggedTxn txn = TxnCodec.decode(entry.txn());
-            return TxnText.line(txn);
+            return TerminalWriter.isTerminal() ? TxnText.explainedLine(txn) : TxnText.line(txn);
         } catch (MalformedException e) {
             return "a txn of " + entry.txn().length + " bytes that cannot be read: " + e.getMessage();
         }

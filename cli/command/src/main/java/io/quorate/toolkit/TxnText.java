@@ -6,6 +6,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.replica.clients.SessionMove;
 import java.nio.charset.StandardCharsets;
 import java.text.DateFormat;
 import java.util.List;
@@ -31,6 +32,11 @@ final class TxnText {
                         Long.toHexString(header.zxid().value()),
                         word(logged.txn().type()),
                         details(header, logged.txn()));
+    }
+
+    /// The same for people. It explains the error txn of a moved session, which is no failed request.
+    static String explainedLine(LoggedTxn logged) {
+        return line(logged) + (SessionMove.isLoggedBy(logged) ? " (no failure: the client has reconnected)" : "");
     }
 
     private static String details(TxnHeader header, Txn txn) {

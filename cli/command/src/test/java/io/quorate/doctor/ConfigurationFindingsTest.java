@@ -211,6 +211,8 @@ final class ConfigurationFindingsTest {
                 .singleElement()
                 .asString()
                 .startsWith("WARNING zoo.cfg: tickTime is 3000 here and 2000 in ");
+        assertThat(run(a, write("c", USUAL + THREE + "\nleaderTimeoutMillis=0\n", "3")))
+                .anySatisfy(line -> assertThat(line).contains("leaderTimeoutMillis is 0 here and not set in "));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
+import io.quorate.replica.clients.SessionMove;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -126,6 +127,26 @@ final class ToolkitsTest {
     private static String ours(Object command, String... arguments) {
         CommandRun run = CommandRun.of(command, (Object[]) arguments);
         return run.succeeded() + run.err();
+    }
+
+    @Test
+    void aTerminalExplainsTheTxnOfAMovedSession() throws Exception {
+        Path moved = Files.createDirectory(directory.resolve("moved"));
+        try (FileTxnLog txns = new FileTxnLog(moved.toFile())) {
+            TxnHeader header = new TxnHeader(SESSION, SessionMove.CXID, 1, 1, OpCode.error);
+            assertThat(txns.append(new Request(SESSION, SessionMove.CXID, OpCode.error, header, new ErrorTxn(-118), 1)))
+                    .isTrue();
+            txns.commit();
+        }
+        String file = moved.resolve("log.1").toString();
+        assertThat(ours(new LogCommand(), file)).contains(" error -118\n");
+        System.setProperty("quorate.terminal", "true");
+        try {
+            assertThat(ours(new LogCommand(), file)).contains(" error -118 (no failure: the client has reconnected)\n");
+            assertThat(ours(new LogCommand(), log.toString())).contains(" error -101\n");
+        } finally {
+            System.clearProperty("quorate.terminal");
+        }
     }
 
     @Test

@@ -17,6 +17,8 @@ public final class ServerListCheck {
             "tickTime",
             "initLimit",
             "syncLimit",
+            "leaderTimeoutMillis",
+            "maxClientHoldMillis",
             "minSessionTimeout",
             "maxSessionTimeout",
             "jute.maxbuffer",

@@ -59,7 +59,11 @@ const own = async (name, parameters, options) =>
 /// Requests that only the console uses.
 export const get = (name, parameters = {}) => own(name, parameters, {});
 
-/// The same for a reply that may take long.
+/// What the server knows of this user and password. Does not sign in.
+export const checkUser = (user, password) =>
+  own('visitor', {}, { headers: { authorization: `digest ${encodeURIComponent(`${user}:${password}`)}` } });
+
+/// Like `get`, for a reply that may take long.
 export const getLarge = (name, parameters) => own(name, parameters, { isDownload: true });
 
 /// The same with a body, and all changes.

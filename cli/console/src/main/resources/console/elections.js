@@ -1,4 +1,4 @@
-// The history of elections: who went away, who voted, who leads since when, and how long clients had to wait.
+// The history of elections: who went away, who voted or handed over, who leads since when, and how long clients had to wait.
 
 import { html } from './lib/lit-html.js';
 import { repeat } from './lib/directives/repeat.js';
@@ -7,6 +7,13 @@ import { t } from './words.js';
 
 /// A server that goes away does so shortly before the others notice that they have no leader.
 const SHORTLY = 5000;
+
+/// Sentences of the server, by their keys in the table of translations.
+const HANDS_OVER = 'hands over the leadership to %s: %s';
+const FORMER_LEADER = 'the former leader';
+
+/// Whether a step shows that the leader has handed over: as the leader says it, or as the others do.
+const isHandOver = (step) => step.text === HANDS_OVER || step.values.some((value) => value.text === FORMER_LEADER);
 
 /// A sentence of the server, whose values may be sentences.
 function tell({ text, values }) {
@@ -19,6 +26,8 @@ function chapters(events) {
   const all = [];
   let open = null;
   let leader = null;
+  let announced = [];
+  const last = () => open ?? all.findLast((one) => one.kind === 'election');
   for (const event of events) {
     if (event.kind === 'start') {
       open = { kind: 'election', time: event.time, started: true, steps: [], lost: [] };
@@ -29,16 +38,22 @@ function chapters(events) {
       }
       [open, leader] = [null, event.leader];
     } else if (event.kind === 'role' && !open) {
-      open = { kind: 'election', time: event.time, before: leader, steps: [], lost: [] };
+      open = { kind: 'election', time: event.time, before: leader, steps: announced, lost: [] };
+      announced = [];
       while (all.at(-1)?.kind === 'lost' && event.time - all.at(-1).time < SHORTLY) {
         open.lost.push(all.pop().server);
       }
       all.push(open);
     } else if (event.kind === 'lost' && open) {
       open.lost.push(event.server);
+    } else if (event.kind === 'election' && !open && isHandOver(event)) {
+      // A leader announces a handover while it still serves.
+      announced.push(event);
     } else if (event.kind === 'election') {
       // The server gives the reason for leaving a leader just after it has left it.
-      (open ?? all.findLast((one) => one.kind === 'election'))?.steps.push(event);
+      last()?.steps.push(event);
+    } else if (event.kind === 'hold') {
+      Object.assign(last() ?? {}, { hold: event });
     } else if (event.kind !== 'role') {
       all.push({ ...event });
     }
@@ -59,6 +74,13 @@ function title(one, isLast) {
 function cause(one, self) {
   if (one.started) {
     return t('Server {server} started.', { server: self });
+  }
+  const handOver = one.steps.find(isHandOver);
+  if (handOver?.text === HANDS_OVER) {
+    return t('Server {server} handed over: {reason}.', { server: self, reason: tell(handOver.values[1]) });
+  }
+  if (handOver && one.before !== null) {
+    return t('Server {server} handed over.', { server: one.before });
   }
   if (one.lost.includes(one.before)) {
     return t('Server {server}, the leader until then, went away.', { server: one.before });
@@ -82,15 +104,24 @@ function pause(one, self) {
     : t('Clients of server {server} have been waiting for {time}.', { server: self, time });
 }
 
+function connections({ hold }) {
+  if (!hold) {
+    return '';
+  }
+  return hold.closed
+    ? t('Connections kept: {kept}; closed: {closed}.', hold)
+    : t('All of them stayed connected.');
+}
+
 const election = (one, self, isLast) => html`
   <li class=${one.end ? 'election' : 'election open'}>
     <time>${clock(one.time)}</time>
     <div>
       <b>${title(one, isLast)}</b>${one.end ? html` <small>${t('epoch')} ${one.epoch}</small>` : ''}
-      <p>${[cause(one, self), others(one), pause(one, self)].filter(Boolean).join(' ')}</p>
+      <p>${[cause(one, self), others(one), pause(one, self), connections(one)].filter(Boolean).join(' ')}</p>
       ${one.steps.length ? html`
         <details>
-          <summary>${t('Votes')}</summary>
+          <summary>${one.steps.some(isHandOver) ? t('Steps') : t('Votes')}</summary>
           <ol>${one.steps.map((step) => html`<li><time>${clock(step.time)}</time> ${tell(step)}</li>`)}</ol>
         </details>` : ''}
     </div>

@@ -1,11 +1,11 @@
 // The servers of the ensemble, and the history of its elections.
 
 import { html, svg } from './lib/lit-html.js';
-import { get } from './api.js';
+import { get, request } from './api.js';
 import { timeline } from './elections.js';
 import { duration, number } from './format.js';
 import { refreshAll, source } from './live.js';
-import { ensemble as state, isSilent } from './status.js';
+import { ensemble as state, isSilent, refresh as refreshState } from './status.js';
 import { table } from './table.js';
 import { t } from './words.js';
 
@@ -45,6 +45,31 @@ function role(server) {
   return html`${isSilent(server) ? html`<s>${told}</s>` : told}${server.id === state().self ? html` <small>(${t('this server')})</small>` : ''}`;
 }
 
+/// The id of the server that was asked to lead, until the answer arrives.
+let successor = null;
+
+async function makeLeader(id, draw) {
+  if (!confirm(t('Make server {server} the leader? Requests wait for a moment.', { server: id }))) {
+    return;
+  }
+  successor = id;
+  draw();
+  try {
+    await request('POST', 'leader', { server: id });
+    await Promise.all([refreshState(), refreshAll(events)]);
+  } finally {
+    successor = null;
+    draw();
+  }
+}
+
+/// A server without a client port in its line has no known role; the leader refuses if it cannot take over.
+const mayLead = (server) => server.votes && server.id !== state().leader && !isSilent(server) && (server.role ?? 'following') === 'following';
+
+const leaderButton = (server, draw) => (state().changes && state().serving && mayLead(server) ? html`
+  <button class="lead" ?disabled=${successor !== null} aria-label=${t('Make leader: server {server}', { server: server.id })}
+    @click=${() => makeLeader(server.id, draw)}>${t('Make leader')}</button>` : '');
+
 function newest(servers) {
   const known = servers.filter((server) => server.zxid && isKnown(server)).map((server) => BigInt(server.zxid));
   return known.reduce((a, b) => (a > b ? a : b), 0n);
@@ -64,6 +89,9 @@ function health(server) {
   if (server.differs_at) {
     return html`<b class="wrong">${t('its data differ since txn {zxid}', { zxid: server.differs_at })}</b>`;
   }
+  if (server.holding) {
+    return html`<span class="slow">${t('holds its clients')}</span>`;
+  }
   if (!server.serving) {
     return html`<span class="slow">${server.read_only ? t('serves reads only') : t('serves no clients')}</span>`;
   }
@@ -78,16 +106,16 @@ function health(server) {
   return html`<span class="good">${t('up to date')}</span>`;
 }
 
-const columns = () => [
+const columns = (draw) => [
   { title: t('server'), cell: (server) => server.id },
-  { title: t('role'), type: 'role', cell: role },
+  { title: t('role'), type: 'role', cell: (server) => html`${role(server)}${leaderButton(server, draw)}` },
   { title: t('state'), cell: health },
   { title: t('client address'), cell: (server) => html`<code>${server.client_address || server.secure_client_address || server.host}</code>` },
   { title: t('last txn'), cell: (server) => html`<code>${server.zxid ?? ''}</code>` },
   { title: t('connections'), type: 'number', cell: (server) => (server.zxid ? server.connections : null) ?? '' },
 ];
 
-const view = () => html`
+const view = (draw) => html`
   <section class="ensemble" aria-labelledby="servers">
     ${state().servers.length > 1 ? circle(state().servers) : ''}
     <div>
@@ -98,7 +126,7 @@ const view = () => html`
           · ${t('epoch')} ${state().epoch} · ${t('last txn')} <code>${state().zxid}</code>
           · ${t('this server runs for {time}', { time: duration(state().uptime_millis) })}
         </p>` : ''}
-      ${state().servers.length ? table(columns(), state().servers, (server) => server.id, { label: t('Servers'), type }) : ''}
+      ${state().servers.length ? table(columns(draw), state().servers, (server) => server.id, { label: t('Servers'), type }) : ''}
     </div>
   </section>
   ${state().standalone ? '' : timeline(events.value, state().self)}`;

@@ -11,5 +11,8 @@ export function explain(error) {
   if (error.message === 'Not authorized') {
     return t('Not authorized. Sign in as a user who has all permissions on /.');
   }
+  if (error.failure === 'LEADER_NOT_CHANGED') {
+    return t('Cannot change the leader: {reason}.', { reason: t(error.values.reason) });
+  }
   return t(error.message);
 }

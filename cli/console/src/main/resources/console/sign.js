@@ -1,7 +1,7 @@
 // Signing in and out. Znodes are read and changed as this user; everything else is the same for all.
 
 import { html } from './lib/lit-html.js';
-import { get, signedInAs, signIn } from './api.js';
+import { checkUser, signedInAs, signIn } from './api.js';
 import { explain } from './failures.js';
 import { t } from './words.js';
 
@@ -13,18 +13,20 @@ async function submit(event, draw, refresh) {
   const form = event.target;
   const panel = form.closest('details');
   const given = new FormData(form);
-  signIn(given.get('user'), given.get('password'));
+  const [user, password] = [given.get('user'), given.get('password')];
   outcome = () => '';
   try {
-    const { known } = await get('visitor');
+    // Signing in first would let a refresh remove the form, with what was typed.
+    const { known } = await checkUser(user, password);
     if (known === 'other password') {
-      signIn('', '');
-      outcome = () => t('Wrong password for {user}.', { user: given.get('user') });
-    } else if (known === 'unknown') {
+      outcome = () => t('Wrong password for {user}.', { user });
+    } else {
+      signIn(user, password);
+    }
+    if (known === 'unknown') {
       outcome = () => t('Signed in, but no znode names this user with this password in its ACL.');
     }
   } catch (e) {
-    signIn('', '');
     outcome = () => explain(e);
   }
   draw();

@@ -41,12 +41,19 @@ export const isSilent = (server) => server.silent_millis > 0;
 
 const names = (servers) => servers.map((server) => server.id).join(t(', '));
 
+function clients() {
+  if (state.holding) {
+    return t('Clients of this server stay connected, and their requests wait.');
+  }
+  return state.read_only
+    ? t('Clients that accept a read-only server can read. Nobody can write.')
+    : t('Clients of this server can neither read nor write.');
+}
+
 function withoutLeader() {
   const voters = state.servers.filter((server) => server.votes);
   const missing = voters.filter(isSilent);
-  const works = state.read_only
-    ? t('Clients that accept a read-only server can read. Nobody can write.')
-    : t('Clients of this server can neither read nor write.');
+  const works = clients();
   const kept = state.read_only ? t('All pages go on working.') : t('All pages but Znodes go on working.');
   if (missing.length && voters.length - missing.length < (state.majority ?? 0)) {
     const facts = { there: voters.length - missing.length, all: voters.length, needed: state.majority, missing: names(missing) };

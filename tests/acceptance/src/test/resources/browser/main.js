@@ -48,6 +48,20 @@ async function visitEnsemble(page, picture) {
   assert.equal(await page.getByText(/: votes for itself/).first().isVisible(), true);
 }
 
+async function changeLeader(page, picture) {
+  await page.getByRole('link', { name: 'Ensemble' }).click();
+  const button = page.getByRole('button', { name: 'Make leader' }).first();
+  const server = (await button.getAttribute('aria-label')).at(-1);
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.getByRole('button', { name: `Make leader: server ${server}` }).click();
+  const handOver = page.locator('.timeline li', { hasText: /Server \d handed over/ });
+  await handOver.getByText(new RegExp(`^Server ${server} (leads since|became the leader)`)).waitFor();
+  // The console's own session is one of the clients.
+  await handOver.getByText('All of them stayed connected.').waitFor();
+  await page.locator('tr.following').nth(1).waitFor();
+  await picture('handover');
+}
+
 async function visitSessions(page, picture) {
   await page.getByRole('link', { name: 'Sessions' }).click();
   await page.getByLabel('Sort by').waitFor(); // the previous page also has a search box
@@ -105,10 +119,14 @@ async function sign(page) {
   await panel.locator('summary').press('Enter');
   await panel.getByLabel('user').fill('alice');
   await panel.getByLabel('password').fill('wander');
+  // The page refreshes while the server checks the password. The form keeps the user.
+  await page.route('**/api/visitor*', async (route) => {
+    await page.evaluate(async () => (await import('./main.js')).draw());
+    await route.continue();
+  }, { times: 1 });
   await page.keyboard.press('Enter');
   await page.getByText('Wrong password for alice.').waitFor();
-  // A refresh during the first attempt replaces the form with an empty one.
-  await panel.getByLabel('user').fill('alice');
+  assert.equal(await panel.getByLabel('user').inputValue(), 'alice');
   await panel.getByLabel('password').fill('wonder');
   await page.keyboard.press('Enter');
   await page.getByText('Signed in as alice').waitFor();
@@ -165,6 +183,7 @@ async function visit(page, complaints) {
   await enter(page);
   await visitEnsemble(page, picture);
   await visitZnodes(page, url, picture);
+  await changeLeader(page, picture);
   await visitSessions(page, picture);
   await visitLatencies(page, picture);
   await visitBackups(page, picture);

@@ -55,6 +55,7 @@ export const CHINESE = {
   'This server is joining its leader.': '本服务器正在加入其 leader。',
   'Clients that accept a read-only server can read. Nobody can write.': '接受只读服务器的客户端可以读取，但都不能写入。',
   'Clients of this server can neither read nor write.': '本服务器的客户端既不能读取也不能写入。',
+  'Clients of this server stay connected, and their requests wait.': '本服务器的客户端保持连接，请求正在等待。',
   'All pages go on working.': '所有页面仍可使用。',
   'All pages but Znodes go on working.': '除 znode 页面外，所有页面仍可使用。',
 
@@ -82,15 +83,26 @@ export const CHINESE = {
   'no reply for {time}': '已有 {time} 没有响应',
   'runs, but TLS with the stores of this server fails': '正在运行，但无法用本服务器的证书建立 TLS 连接',
   'serves no clients': '不为客户端服务',
+  'holds its clients': '保持连接，请求等待中',
   'serves reads only': '只提供读取',
   'up to date': '最新',
   'its data differ since txn {zxid}': '自事务 {zxid} 起数据不一致',
   '{count} txns behind': '落后 {count} 个事务',
   'behind, in an earlier epoch': '落后，仍在较早的 epoch',
 
+  // Changing the leader.
+  'Make leader': '设为 leader',
+  'Make leader: server {server}': '设为 leader：服务器 {server}',
+  'Make server {server} the leader? Requests wait for a moment.': '将服务器 {server} 设为 leader？请求会短暂等待。',
+  'Cannot change the leader: {reason}.': '无法切换 leader：{reason}。',
+  'this server has no leader': '本服务器没有 leader',
+  'another change of leader is in progress': '另一次 leader 切换正在进行',
+  'The console cannot change the leader, unless console.changes=true.': '只有设置 console.changes=true，控制台才能切换 leader。',
+
   // The history of elections.
   Elections: '选举',
   Votes: '投票过程',
+  Steps: '移交过程',
   'As server {server} has seen it since {time}, newest first. The console of another server shows its own view.':
     '服务器 {server} 自 {time} 以来所见，最新的在前。其他服务器的控制台显示它们各自所见。',
   'No leader since {time}': '自 {time} 起没有 leader',
@@ -99,6 +111,10 @@ export const CHINESE = {
   'Server {server} started.': '服务器 {server} 启动。',
   'Server {server}, the leader until then, went away.': '原 leader 服务器 {server} 已离开。',
   'Server {server}: {event}.': '服务器 {server}：{event}。',
+  'Server {server} handed over.': '服务器 {server} 移交了 leader 角色。',
+  'Server {server} handed over: {reason}.': '服务器 {server} 移交了 leader 角色：{reason}。',
+  'All of them stayed connected.': '所有客户端都保持连接。',
+  'Connections kept: {kept}; closed: {closed}.': '保持 {kept} 个连接，关闭 {closed} 个。',
   'Also away: server {servers}.': '同时离开的还有服务器 {servers}。',
   'It served clients after {time}.': '{time}后开始为客户端服务。',
   'It has not served clients for {time}.': '{time}以来尚未为客户端服务。',

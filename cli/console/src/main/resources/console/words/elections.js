@@ -8,6 +8,7 @@ export const ELECTIONS = {
   '%s is the leader, according to %s': '服务器 %s 是 leader，依据：%s',
   'its own notification': '它自己的通知',
   'the new configuration': '新配置',
+  'the former leader': '原 leader 的指定',
   'leads without an election: the other server does not respond, and the oracle permits it': '未经选举成为 leader：没有服务器响应，而 oracle 允许',
   'votes for itself: it may lead in the new configuration, and the others have shorter histories':
     '投票给自己：新配置允许它担任 leader，而其他服务器的历史都较旧',
@@ -32,6 +33,12 @@ export const ELECTIONS = {
   'follows %s, whom a majority has chosen': '跟随多数派选出的服务器 %s',
   'no longer leads: %s': '不再是 leader：%s',
   'hands over the leadership to %s after a reconfiguration': '按新配置将 leader 角色移交给服务器 %s',
+  'hands over the leadership to %s: %s': '将 leader 角色移交给服务器 %s：%s',
+  'it was asked to': '收到移交请求',
+  'the zxids of its epoch are running out': '本 epoch 的 zxid 即将用完',
+  'its disk is far slower than those of its followers': '磁盘比 follower 的磁盘慢得多',
+  'no quorum of followers connected after the handover': '移交后，多数派 follower 未能及时连接',
+  'leader %s has sent nothing for %d ms': 'leader %s 已有 %s ms 没有发送任何数据',
   'no longer follows %s: %s': '不再跟随服务器 %s：%s',
   'the link to leader %s broke': '与 leader %s 的连接断开',
   'leader %s uses zxids with 40-bit counters, which this release cannot read':

@@ -27,6 +27,7 @@ final class Console implements ConsolePages {
     private final SessionsPage sessions;
     private final PasswordCheck signIn;
     private final BackupPage backups;
+    private final LeaderChange leader;
     private final boolean changes;
     private final String host;
 
@@ -39,6 +40,7 @@ final class Console implements ConsolePages {
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
         this.backups = new BackupPage(config);
+        this.leader = new LeaderChange(stats, config.auth(), visitors);
         this.changes = config.admin().changes();
         this.host = config.admin().host();
     }
@@ -102,7 +104,11 @@ final class Console implements ConsolePages {
         }
         if (!request.method().equals("GET")) {
             if (!changes && !ZnodeRoutes.isRead(request.method(), route)) {
-                throw new HttpErrorException(403, "Znodes are read-only here, unless console.changes=true.");
+                throw new HttpErrorException(
+                        403,
+                        route.equals("leader")
+                                ? "The console cannot change the leader, unless console.changes=true."
+                                : "Znodes are read-only here, unless console.changes=true.");
             }
             if (request.header("x-quorate-console") == null) {
                 throw new HttpErrorException(403, "Only the console's own pages can make changes.");
@@ -114,6 +120,7 @@ final class Console implements ConsolePages {
             throws IOException, InterruptedException, HttpErrorException {
         return switch (name) {
             case "ensemble" -> ensemble.fields();
+            case "leader" -> leader.answer(request);
             case "news" -> new Fields().with("news", events.fields());
             case "sessions" -> sessions.answer(request);
             case "visitor" -> signIn.check(request);

@@ -54,6 +54,7 @@ final class EnsemblePage {
                 .with("phase", status.phase())
                 .with("serving", status.serving())
                 .with("read_only", status.readOnly())
+                .with("holding", status.holding())
                 .with("leader", status.leader() == null ? null : status.leader().value())
                 .with("epoch", status.epoch())
                 .with("zxid", status.zxid().toString())
@@ -93,6 +94,7 @@ final class EnsemblePage {
                 .with("role", status.state().toString().toLowerCase(Locale.ROOT))
                 .with("serving", status.serving())
                 .with("read_only", status.readOnly())
+                .with("holding", status.holding())
                 .with("zxid", status.zxid().toString())
                 .with("connections", status.counts().connections());
     }

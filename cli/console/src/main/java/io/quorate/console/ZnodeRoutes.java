@@ -221,7 +221,8 @@ final class ZnodeRoutes implements AutoCloseable {
 
     private Visitor visitor(WebRequest request) throws HttpErrorException, InterruptedException {
         var status = stats.status();
-        if (!status.serving() && !status.readOnly()) {
+        // While the server holds its clients, the visitor's requests wait like theirs.
+        if (!status.serving() && !status.readOnly() && !status.holding()) {
             throw new HttpErrorException(
                     503,
                     "NO_QUORUM",

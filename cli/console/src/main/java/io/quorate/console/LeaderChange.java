@@ -1,0 +1,73 @@
+package io.quorate.console;
+
+import io.quorate.admin.Fields;
+import io.quorate.auth.AuthSettings;
+import io.quorate.model.Acl;
+import io.quorate.model.ServerId;
+import io.quorate.runtime.failover.LeaderChanges;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.transport.web.WebRequest;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes another server the leader, for a visitor who has all permissions on the root, as the HTTP command requires.
+final class LeaderChange {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderChange.class);
+
+    private final LiveServerStats stats;
+    private final AuthSettings auth;
+    private final VisitorSessions visitors;
+
+    LeaderChange(LiveServerStats stats, AuthSettings auth, VisitorSessions visitors) {
+        this.stats = stats;
+        this.auth = auth;
+        this.visitors = visitors;
+    }
+
+    /// Returns when the server leads.
+    Fields answer(WebRequest request) throws HttpErrorException, InterruptedException {
+        if (!request.method().equals("POST")) {
+            throw new HttpErrorException(405, "A change of leader needs the method POST.");
+        }
+        String server = request.parameters().getOrDefault("server", "");
+        if (!server.matches("\\d{1,18}")) {
+            throw new HttpErrorException(400, "The parameter server must be the id of a server.");
+        }
+        authorize(request);
+        ServerId wanted = new ServerId(Long.parseLong(server));
+        LOG.info(
+                "A visitor of the console at {} asks for server {} as the leader",
+                request.from().getHostAddress(),
+                wanted);
+        return switch (stats.leaderChanges().changeTo(wanted)) {
+            case LeaderChanges.Changed ignored -> new Fields().with("leader", wanted.value());
+            case LeaderChanges.Refused(String reason) -> throw notChanged(409, reason);
+            case LeaderChanges.Unknown(String reason) -> throw notChanged(503, reason);
+        };
+    }
+
+    private void authorize(WebRequest request) throws HttpErrorException, InterruptedException {
+        Tree tree = stats.tree();
+        Znode root = tree == null ? null : tree.find("/");
+        if (root == null) {
+            throw notChanged(503, "this server has no leader");
+        }
+        Visitor visitor = visitors.visitor(request, auth);
+        // A combined mask would match if any one permission is granted.
+        if (!IntStream.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN)
+                .allMatch(permission -> visitor.may(permission, root.acl()))) {
+            throw new HttpErrorException(403, "Not authorized");
+        }
+    }
+
+    private static HttpErrorException notChanged(int status, String reason) {
+        return new HttpErrorException(
+                status,
+                "LEADER_NOT_CHANGED",
+                "Cannot change the leader: " + reason + ".",
+                new Fields().with("reason", reason));
+    }
+}

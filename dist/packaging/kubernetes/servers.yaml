@@ -23,7 +23,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Connections close within two seconds. The rest is for finishing a snapshot.
+      # A leader hands over and connections close within seconds. The rest is for finishing a snapshot.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true

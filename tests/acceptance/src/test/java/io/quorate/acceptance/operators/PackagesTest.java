@@ -3,7 +3,9 @@ package io.quorate.acceptance.operators;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -107,6 +110,41 @@ final class PackagesTest {
                     .matches(Files::isRegularFile);
         }
         assertServes(root.resolve("usr/share/quorate/bin"), root.resolve("etc/quorate"));
+    }
+
+    @Test
+    void anUpgradeAsksWhetherTheServerCanStopAndNeverFails() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Map.of()).start();
+        Member own = ensemble.leader();
+        Eventually.passes(
+                "all are in sync",
+                () -> assertThat(preinst(ensemble, own))
+                        .containsSubsequence("Yes. A quorum remains", "stop quorate.service")
+                        .doesNotContain("anyway"));
+        ensemble.allExcept(own).getFirst().stop();
+        Eventually.passes(
+                "a server is missing",
+                () -> assertThat(preinst(ensemble, own))
+                        .containsSubsequence("No. No quorum remains", "restarting it anyway", "stop quorate.service"));
+    }
+
+    /// Runs the script for an upgrade with its paths moved into the test's directory, and without systemd.
+    private String preinst(Ensemble ensemble, Member server) throws IOException {
+        Path root = Files.createTempDirectory(testbed.directory(), "root");
+        Files.createSymbolicLink(root.resolve("bin"), Archive.unpackedOnce().resolve("bin"));
+        String script = Files.readString(Path.of("../../dist/packaging/debian/preinst"))
+                .replace("/usr/share/quorate", "'" + root + "'")
+                .replace("/etc/quorate", "'" + server.config().getParent() + "'")
+                .replace("/run/systemd/system", "'" + root + "'")
+                .replace("/run/quorate.upgrade", "'" + root.resolve("upgrade") + "'")
+                .replace("systemctl ", "true ")
+                .replace("deb-systemd-invoke ", "echo ");
+        return Flavor.withTestJvmFlags(Command.of("sh", "-c", "exec 2>&1\n" + script, "preinst", "upgrade"))
+                .with("QUORATE_SERVER", ensemble.connectString())
+                .with("QUORATE_UPGRADE_WAIT", "1")
+                .in(testbed.directory())
+                .run()
+                .succeeded();
     }
 
     /// Follows docs/installation.md, in a folder with blanks and a hyphen in its name.

@@ -437,7 +437,7 @@ public final class Machine implements ServerView {
     long flushNanos() {
         long usual = TimeUnit.MICROSECONDS.toNanos(world.setting().flushMicros());
         long nanos = usual / 2 + random.nextLong(usual);
-        if (random.nextInt(300) == 0) {
+        if (random.nextInt(300) == 0 && world.hasRareDelays()) {
             nanos += random.nextLong(TimeUnit.SECONDS.toNanos(1));
         }
         return nanos * diskSlowness;

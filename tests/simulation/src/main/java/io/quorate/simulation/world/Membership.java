@@ -34,7 +34,7 @@ public record Membership(boolean reconfigurable, int observers, int spares, bool
     }
 
     private static Member fixed(long id, Member.Role role) {
-        return new Member(new ServerId(id), "127.0.0.1", 2881, 3881, role, null);
+        return new Member(new ServerId(id), "127.0.0.1", 2880 + (int) id, 3880 + (int) id, role, null);
     }
 
     /// The configuration entry of a server.

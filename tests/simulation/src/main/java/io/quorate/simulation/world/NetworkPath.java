@@ -3,6 +3,7 @@ package io.quorate.simulation.world;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ final class NetworkPath {
     private final long latencyNanos;
     private final List<Runnable> waiting = new ArrayList<>();
     private final @Nullable BandwidthLimiter pipe;
+    private final BooleanSupplier hasRareDelays;
     private boolean cut;
 
     /// The factor by which all delays are multiplied.
@@ -21,7 +23,8 @@ final class NetworkPath {
 
     /// @param latencyNanos the average delay of a short message
     /// @param bytesPerSecond the bandwidth; 0 for no limit
-    NetworkPath(Scheduler scheduler, RandomGenerator random, long latencyNanos, long bytesPerSecond) {
+    NetworkPath(Scheduler scheduler, RandomGenerator random, long latencyNanos, long bytesPerSecond, BooleanSupplier hasRareDelays) {
+        this.hasRareDelays = hasRareDelays;
         this.scheduler = scheduler;
         this.random = random;
         this.latencyNanos = latencyNanos;
@@ -65,7 +68,7 @@ final class NetworkPath {
     /// MB/s.
     long delayNanos(long bytes) {
         long usual = latencyNanos / 2 + random.nextLong(latencyNanos);
-        if (random.nextInt(500) == 0) {
+        if (random.nextInt(500) == 0 && hasRareDelays.getAsBoolean()) {
             usual += random.nextLong(TimeUnit.MILLISECONDS.toNanos(400));
         }
         return (usual + 10 * bytes) * slowness;

@@ -32,6 +32,7 @@ public final class World implements ClientNetwork {
     private final OperatorView operatorView;
     private Interceptor interceptor = new Interceptor() {};
     private long lastConnection;
+    private boolean hasRareDelays = true;
 
     /// All servers are stopped at first.
     public World(
@@ -116,6 +117,15 @@ public final class World implements ClientNetwork {
         this.interceptor = interceptor;
     }
 
+    /// From now on, no packet and no flush takes far longer than usual by chance. For scenarios that measure time.
+    public void endRareDelays() {
+        hasRareDelays = false;
+    }
+
+    boolean hasRareDelays() {
+        return hasRareDelays;
+    }
+
     Interceptor interceptor() {
         return interceptor;
     }
@@ -154,7 +164,7 @@ public final class World implements ClientNetwork {
             long latency = TimeUnit.MICROSECONDS.toNanos(setting.latencyMicros());
             long usual = latency / 2 + random.nextLong(latency);
             boolean betweenServers = from.startsWith("s") && to.startsWith("s");
-            return new NetworkPath(scheduler, random, usual, betweenServers ? setting.bytesPerSecond() : 0);
+            return new NetworkPath(scheduler, random, usual, betweenServers ? setting.bytesPerSecond() : 0, this::hasRareDelays);
         });
     }
 

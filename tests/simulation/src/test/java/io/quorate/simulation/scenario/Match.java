@@ -1,6 +1,7 @@
 package io.quorate.simulation.scenario;
 
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import java.util.function.Predicate;
@@ -43,6 +44,12 @@ final class Match {
     static Predicate<Object> receives(Class<? extends PeerMessage> kind) {
         return what -> (what instanceof Event.FromLeader(var _, var fromLeader) && kind.isInstance(fromLeader))
                 || (what instanceof Event.FromLearner(var _, var fromLearner) && kind.isInstance(fromLearner));
+    }
+
+    /// The server sends its vote in an election.
+    static Predicate<Object> votes() {
+        return what -> what instanceof Effect.SendNotification(var _, var notification)
+                && notification.state() == ServerState.LOOKING;
     }
 
     /// The server emits an effect of this type.

@@ -185,6 +185,13 @@ final class Scenario {
         runWithTrace(() -> world().runUntil(world().scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis)));
     }
 
+    /// The virtual time that passes during `what`.
+    long millisOf(Runnable what) {
+        long begin = world.scheduler().nowNanos();
+        what.run();
+        return TimeUnit.NANOSECONDS.toMillis(world.scheduler().nowNanos() - begin);
+    }
+
     private void runWithTrace(Runnable what) {
         try {
             what.run();
@@ -383,6 +390,12 @@ final class Scenario {
     /// The result tells whether the server has reached a matching effect or event.
     Match.Latch watch(int server, Predicate<Object> moment) {
         return onFirst(server, moment, () -> {});
+    }
+
+    /// Like {@link #watch}, for any server.
+    BooleanSupplier watchAll(Predicate<Object> moment) {
+        List<Match.Latch> latches = Arrays.stream(allServers()).mapToObj(server -> watch(server, moment)).toList();
+        return () -> latches.stream().anyMatch(Match.Latch::hasMatched);
     }
 
     /// Like {@link #watch}, and runs `action` right before the first match.

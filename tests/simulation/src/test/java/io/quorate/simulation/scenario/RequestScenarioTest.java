@@ -16,8 +16,10 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.EpochLimits;
+import io.quorate.simulation.world.ZooKeeperPeers;
 import io.quorate.tree.Tree;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -167,10 +169,15 @@ final class RequestScenarioTest {
         scenario.assertConvergesWith("/c1", "/c2", "/c3", "/next", "/later");
     }
 
+    /// Its followers are ZooKeepers, so it cannot hand over.
     @Test
     void anIdleLeaderRollsTheEpochOverWithoutFailingWrites() {
-        Scenario scenario = Scenario.of(3, settings -> settings.epoch = new EpochLimits(20, Zxid.LAST_COUNTER))
-                .startAll();
+        Scenario scenario = Scenario.of(3, settings -> {
+            settings.epoch = new EpochLimits(20, Zxid.LAST_COUNTER);
+            settings.others = new ZooKeeperPeers(0b011, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
+            settings.extensions = false;
+        });
+        scenario.start(2, 3).start(1);
         ScriptedClient client = scenario.client(scenario.leader());
         long epoch = client.create("/first").epoch();
         for (int i = 0; i < 21; i++) {

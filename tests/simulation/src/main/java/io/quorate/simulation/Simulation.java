@@ -114,6 +114,7 @@ public final class Simulation {
                 faults.breakLinks(first, action.number(1), action.number(2));
                 faults.breakNextSnapshots();
             }
+            case BREAK_LEADER_LINK -> faults.breakLeaderLink(first);
             case HEAL -> faults.heal();
             case CUT_CLIENT -> faults.cutClient(first, action.number(1));
             case BREAK_CLIENTS -> faults.breakClients(first);

@@ -31,6 +31,8 @@ public enum ActionType {
     PARTITION("partition", "server..."),
     SLOW_LINK("slow-link", "from to times"),
     BREAK("break", "server server who-notices"),
+    /// Breaks only the server's link to the leader. Both ends notice.
+    BREAK_LEADER_LINK("break-leader-link", "server"),
     HEAL("heal", ""),
     CUT_CLIENT("cut-client", "client server"),
     BREAK_CLIENTS("break-clients", "server"),

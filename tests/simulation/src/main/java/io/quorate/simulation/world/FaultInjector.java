@@ -147,15 +147,28 @@ public final class FaultInjector {
         }
         world.count(noticedBy == 0 ? "fault: link broken" : "fault: link half open");
         world.elections().breakConnections(machine(one), machine(other));
+        breakLinks(process, machine(other), noticedBy != other, noticedBy != one);
+    }
+
+    /// Breaks only the server's link to the leader, so that it can rejoin immediately. Both ends notice.
+    public void breakLeaderLink(int server) {
+        ServerProcess process = machine(server).process();
+        if (process != null && machine(server) != world.leader()) {
+            world.count("fault: link to the leader broken");
+            breakLinks(process, world.leader(), true, true);
+        }
+    }
+
+    private static void breakLinks(ServerProcess process, Machine other, boolean notices, boolean otherNotices) {
         for (LinkEnd end : process.connections().links()) {
             LinkEnd far = end.far();
-            if (far.owner().machine() == machine(other)) {
+            if (far.owner().machine() == other) {
                 end.breakOff();
                 far.breakOff();
-                if (noticedBy != other) {
+                if (notices) {
                     end.lost();
                 }
-                if (noticedBy != one) {
+                if (otherNotices) {
                     far.lost();
                 }
             }

@@ -23,7 +23,12 @@ final class NetworkPath {
 
     /// @param latencyNanos the average delay of a short message
     /// @param bytesPerSecond the bandwidth; 0 for no limit
-    NetworkPath(Scheduler scheduler, RandomGenerator random, long latencyNanos, long bytesPerSecond, BooleanSupplier hasRareDelays) {
+    NetworkPath(
+            Scheduler scheduler,
+            RandomGenerator random,
+            long latencyNanos,
+            long bytesPerSecond,
+            BooleanSupplier hasRareDelays) {
         this.hasRareDelays = hasRareDelays;
         this.scheduler = scheduler;
         this.random = random;

@@ -164,7 +164,8 @@ public final class World implements ClientNetwork {
             long latency = TimeUnit.MICROSECONDS.toNanos(setting.latencyMicros());
             long usual = latency / 2 + random.nextLong(latency);
             boolean betweenServers = from.startsWith("s") && to.startsWith("s");
-            return new NetworkPath(scheduler, random, usual, betweenServers ? setting.bytesPerSecond() : 0, this::hasRareDelays);
+            return new NetworkPath(
+                    scheduler, random, usual, betweenServers ? setting.bytesPerSecond() : 0, this::hasRareDelays);
         });
     }
 

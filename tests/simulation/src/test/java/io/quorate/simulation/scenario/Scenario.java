@@ -394,7 +394,9 @@ final class Scenario {
 
     /// Like {@link #watch}, for any server.
     BooleanSupplier watchAll(Predicate<Object> moment) {
-        List<Match.Latch> latches = Arrays.stream(allServers()).mapToObj(server -> watch(server, moment)).toList();
+        List<Match.Latch> latches = Arrays.stream(allServers())
+                .mapToObj(server -> watch(server, moment))
+                .toList();
         return () -> latches.stream().anyMatch(Match.Latch::hasMatched);
     }
 

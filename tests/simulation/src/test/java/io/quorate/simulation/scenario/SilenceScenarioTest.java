@@ -6,6 +6,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.simulation.world.ZooKeeperPeers;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,8 @@ final class SilenceScenarioTest {
         }
 
         assertThat(hasVoted.getAsBoolean()).isFalse();
-        assertThat(client.stat("/load", false).version()).isGreaterThan(800);
+        assertThat(Objects.requireNonNull(client.stat("/load", false)).version())
+                .isGreaterThan(800);
     }
 
     /// Quorate's follower alone is no quorum, and ZooKeeper's ignores its question.

@@ -101,7 +101,7 @@ final class CatchUpTest {
 
     @Test
     void anUncommittedTxnIsTruncated() throws Exception {
-        Ensemble ensemble = testbed.ensemble(Flavor.underTest()).asProcesses().start();
+        Ensemble ensemble = testbed.ensemble(3, Map.of("leaderTimeoutMillis", "0")).asProcesses().start();
         Member old = ensemble.leader();
         StockClient.createThrough(old, "/committed");
         UncommittedTxn.leaveAtLeader(ensemble);
@@ -113,8 +113,8 @@ final class CatchUpTest {
     }
 
     @Test
-    void aFrozenLeaderIsReplacedAndComesBackAsAFollower() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Map.of("syncLimit", "6"));
+    void aFrozenLeaderIsReplacedAfterSyncLimitAndComesBackAsAFollower() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Map.of("syncLimit", "6", "leaderTimeoutMillis", "0"));
         Member old = ensemble.member(3).asProcess();
         ensemble.startLedBy(3);
         List<Member> others = ensemble.followers();

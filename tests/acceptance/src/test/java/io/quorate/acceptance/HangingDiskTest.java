@@ -70,12 +70,13 @@ final class HangingDiskTest {
     }
 
     /// The leader's disk needs several times `syncLimit` for what the followers commit, and its heap
-    /// would not hold all of it.
+    /// would not hold all of it. `leaderTimeoutMillis=0` keeps it from handing over.
     @Test
     @Tag("long")
     void aLeaderWhoseDiskIsSlowSlowsWritesDownAndGoesOnLeading() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         Member leader = ensemble.member(3);
+        leader.configure("leaderTimeoutMillis=0");
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
         StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));

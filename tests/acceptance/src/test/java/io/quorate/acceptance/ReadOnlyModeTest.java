@@ -63,6 +63,8 @@ final class ReadOnlyModeTest {
             ensemble.member(2).kill();
             ensemble.member(3).kill();
             awaitReadOnly(left);
+            // The client changes its state only at its next attempt to connect.
+            awaitState(writer, States.CONNECTING);
             assertThat(left.ask("srvr"))
                     .contains("READ-ONLY mode; serving only read-only clients\n", "Mode: read-only\n");
             try (StockClient reader = StockClient.readOnlyAllowed(left.address(), TIMEOUT_MILLIS);

@@ -19,7 +19,8 @@ public final class UncommittedTxn {
 
     /// Afterwards the leader is dead, and the other servers serve in a new epoch that has no txns yet.
     ///
-    /// @param ensemble running as processes
+    /// @param ensemble running as processes with `leaderTimeoutMillis=0`; otherwise the leader may step down before
+    /// it gets the write
     public static void leaveAtLeader(Ensemble ensemble) {
         Member leader = ensemble.leader();
         List<Member> others = ensemble.followers();

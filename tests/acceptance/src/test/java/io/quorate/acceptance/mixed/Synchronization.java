@@ -24,8 +24,9 @@ final class Synchronization {
 
     static final List<String> SITUATIONS = List.of(AHEAD, A_LITTLE, MUCH, ALL);
 
-    /// A log rolls after 1000 to 2000 txns: never before the last situation, and always within it.
-    static final Map<String, String> SETTINGS = Map.of("commitLogCount", "500", "snapCount", "2000");
+    /// A log rolls after 1000 to 2000 txns: never before the last situation, and always within it. For the
+    /// last key, see {@link UncommittedTxn#leaveAtLeader}.
+    static final Map<String, String> SETTINGS = Map.of("commitLogCount", "500", "snapCount", "2000", "leaderTimeoutMillis", "0");
 
     /// Both flavors log this when a synchronization begins, followed by its kind.
     private static final String BEGIN = "Peer state changed: following - synchronization - ";

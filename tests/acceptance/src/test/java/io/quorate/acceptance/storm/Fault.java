@@ -29,8 +29,7 @@ enum Fault {
             ensemble.members().forEach(Member::start);
         }
     },
-    /// Frozen for longer than `syncLimit`. The others elect a new leader, and the old one wakes up still in its
-    /// role.
+    /// The others elect a new leader, and the old one wakes up still in its role.
     THE_LEADER_IS_FROZEN {
         @Override
         void inject(Ensemble ensemble, StormClients clients) {

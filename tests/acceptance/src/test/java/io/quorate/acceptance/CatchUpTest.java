@@ -101,7 +101,9 @@ final class CatchUpTest {
 
     @Test
     void anUncommittedTxnIsTruncated() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Map.of("leaderTimeoutMillis", "0")).asProcesses().start();
+        Ensemble ensemble = testbed.ensemble(3, Map.of("leaderTimeoutMillis", "0"))
+                .asProcesses()
+                .start();
         Member old = ensemble.leader();
         StockClient.createThrough(old, "/committed");
         UncommittedTxn.leaveAtLeader(ensemble);

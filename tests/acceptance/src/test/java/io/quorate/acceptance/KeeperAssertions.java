@@ -8,10 +8,10 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /// Assertions about calls of ZooKeeper's client.
-final class KeeperAssertions {
+public final class KeeperAssertions {
     private KeeperAssertions() {}
 
-    static void assertFails(Code code, ThrowingCallable call) {
+    public static void assertFails(Code code, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         KeeperException.class,

@@ -1,6 +1,7 @@
 package io.quorate.acceptance;
 
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -61,7 +62,14 @@ public final class Worker implements AutoCloseable {
         return done.get();
     }
 
-    boolean hasFailed() {
+    /// Blocks until some more iterations have succeeded, and throws if one fails.
+    public void awaitProgress(int iterations) {
+        int goal = done() + iterations;
+        Eventually.holds("progress of " + thread.getName(), () -> done() >= goal || hasFailed());
+        throwIfFailed();
+    }
+
+    private boolean hasFailed() {
         return failure != null;
     }
 

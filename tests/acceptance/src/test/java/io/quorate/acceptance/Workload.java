@@ -7,7 +7,6 @@ import io.quorate.acceptance.TreeImage.Znode;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -69,12 +68,7 @@ public final class Workload implements Application {
 
     /// Blocks until every client has had some more of its writes acknowledged.
     public void awaitProgress() {
-        for (Writer writer : writers) {
-            int goal = writer.worker.done() + PROGRESS;
-            Eventually.holds(
-                    "progress of " + writer.path, () -> writer.worker.done() >= goal || writer.worker.hasFailed());
-            writer.worker.throwIfFailed();
-        }
+        writers.forEach(writer -> writer.worker.awaitProgress(PROGRESS));
     }
 
     @Override

@@ -63,6 +63,16 @@ public final class EnsembleProxies implements AutoCloseable {
         return Objects.requireNonNull(toClients.get(member));
     }
 
+    /// The proxy through which `from` reaches the quorum port of `to`.
+    public TcpProxy toQuorumPort(Member from, Member to) {
+        return route(from, to).quorum();
+    }
+
+    /// See {@link TcpProxy#disableRetries}.
+    public void disableRetries() {
+        all().forEach(TcpProxy::disableRetries);
+    }
+
     /// Holds back everything that `from` sends to `to`, whichever of them opened the connection.
     public void stall(Member from, Member to) {
         route(from, to).both().forEach(proxy -> proxy.stall(TcpProxy.Direction.TO_TARGET));

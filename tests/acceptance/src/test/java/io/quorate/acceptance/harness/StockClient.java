@@ -15,6 +15,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /// A session of ZooKeeper's own Java client.
 public final class StockClient implements AutoCloseable {
@@ -78,6 +79,14 @@ public final class StockClient implements AutoCloseable {
     /// Blocks until the session is established.
     public static StockClient connect(String connectString, int sessionTimeoutMillis) {
         var client = readWrite(connectString, sessionTimeoutMillis);
+        client.awaitConnected();
+        return client;
+    }
+
+    /// A session with settings for TLS or SASL. Blocks until it is established.
+    public static StockClient connect(String connectString, int sessionTimeoutMillis, ZKClientConfig config) {
+        var client =
+                new StockClient(watcher -> new ZooKeeperAdmin(connectString, sessionTimeoutMillis, watcher, config));
         client.awaitConnected();
         return client;
     }

@@ -26,7 +26,8 @@ final class Synchronization {
 
     /// A log rolls after 1000 to 2000 txns: never before the last situation, and always within it. For the
     /// last key, see {@link UncommittedTxn#leaveAtLeader}.
-    static final Map<String, String> SETTINGS = Map.of("commitLogCount", "500", "snapCount", "2000", "leaderTimeoutMillis", "0");
+    static final Map<String, String> SETTINGS =
+            Map.of("commitLogCount", "500", "snapCount", "2000", "leaderTimeoutMillis", "0");
 
     /// Both flavors log this when a synchronization begins, followed by its kind.
     private static final String BEGIN = "Peer state changed: following - synchronization - ";

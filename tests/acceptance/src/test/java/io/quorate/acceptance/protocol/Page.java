@@ -64,7 +64,8 @@ final class Page {
                             "Unknown", "no longer used by clients",
                             "NoSyncConnected", "no longer used by clients",
                             "ConnectedReadOnly", "with `readonlymode.enabled`, where there is no leader",
-                            "Disconnected", "with Quorate, [not at an election](failover.md#differences-from-zookeeper)",
+                            "Disconnected",
+                                    "with Quorate, [not at an election](failover.md#differences-from-zookeeper)",
                             "SaslAuthenticated", NO_SASL),
             SCHEMES_IN_ACLS,
                     Map.of(
@@ -84,7 +85,9 @@ final class Page {
                             Map.entry("REQUESTTIMEOUT", ONLY_CLIENTS),
                             Map.entry("RUNTIMEINCONSISTENCY", "for the operations of a multi after the failed one"),
                             Map.entry("SESSIONEXPIRED", "in handshakes, and from leaders"),
-                            Map.entry("SESSIONMOVED", "between servers, which close the old connection; Quorate also [logs it](failover.md#differences-from-zookeeper) when a session moves"),
+                            Map.entry(
+                                    "SESSIONMOVED",
+                                    "between servers, which close the old connection; Quorate also [logs it](failover.md#differences-from-zookeeper) when a session moves"),
                             Map.entry("NOTREADONLY", "with `readonlymode.enabled`, where there is no leader"),
                             Map.entry("EPHEMERALONLOCALSESSION", "with `localSessionsEnabled`, in an ensemble"),
                             Map.entry("NEWCONFIGNOQUORUM", "with `reconfig`"),

@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 
 /// A certificate authority for tests.
-final class Authority {
+public final class Authority {
     static final String PASSWORD = "sesame";
 
     private final X509Bundle root;
 
-    Authority(String name) throws Exception {
+    public Authority(String name) throws Exception {
         root = new CertificateBuilder()
                 .subject("CN=" + name)
                 .setIsCertificateAuthority(true)
@@ -28,7 +28,7 @@ final class Authority {
     }
 
     /// A certificate for this machine.
-    X509Bundle issue(String subject) throws Exception {
+    public X509Bundle issue(String subject) throws Exception {
         return issue(subject, builder -> builder);
     }
 
@@ -50,7 +50,7 @@ final class Authority {
     }
 
     /// Writes a trust store with this authority's certificate. The extension selects PEM, JKS or PKCS12.
-    Path publish(Path file) throws Exception {
+    public Path publish(Path file) throws Exception {
         if (file.toString().endsWith(".pem")) {
             return Files.writeString(file, root.getCertificatePEM());
         }
@@ -62,7 +62,7 @@ final class Authority {
     }
 
     /// Writes or atomically replaces a key store. The extension selects the type.
-    static Path write(X509Bundle owner, Path file) throws Exception {
+    public static Path write(X509Bundle owner, Path file) throws Exception {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         if (file.toString().endsWith(".pem")) {
             Files.writeString(draft, owner.getPrivateKeyPEM() + "\n" + owner.getCertificatePathPEM());

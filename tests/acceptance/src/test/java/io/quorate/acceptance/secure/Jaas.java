@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives each server its own JAAS file. The JDK reads the file once for the whole JVM. This configuration reads it at
 /// each lookup, so that an embedded server gets the file of its own system properties.
-final class Jaas extends Configuration {
+public final class Jaas extends Configuration {
     private static final String FILE = "java.security.auth.login.config";
 
     static {
@@ -20,10 +20,16 @@ final class Jaas extends Configuration {
     private Jaas() {}
 
     /// Takes effect at the next start of `member`.
-    static void use(Path file, Member member) {
+    public static void use(Path file, Member member) {
         member.setProperty(FILE, file.toString());
         // ZooKeeper rejects DIGEST-MD5 in FIPS mode, which is its default.
         member.setProperty("zookeeper.fips-mode", "false");
+    }
+
+    /// Applies to the clients in the test's JVM, until the result is closed.
+    public static AutoCloseable useForClients(Path file) {
+        System.setProperty(FILE, file.toString());
+        return () -> System.clearProperty(FILE);
     }
 
     @Override

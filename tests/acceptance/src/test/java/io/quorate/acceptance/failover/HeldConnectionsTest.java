@@ -1,0 +1,190 @@
+package io.quorate.acceptance.failover;
+
+import static io.quorate.acceptance.failover.LeaderChange.PARTITION;
+import static io.quorate.acceptance.failover.LeaderChange.STOP;
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.HangingDisk;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.secure.Authority;
+import io.quorate.acceptance.secure.Jaas;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Connections survive a change of leader together with the features that they use.
+final class HeldConnectionsTest {
+    /// These need no process. Each follows a handover on request.
+    private static final List<LeaderChange> CHANGES = List.of(STOP, PARTITION);
+
+    private static final String LOGINS = """
+            Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_alice="wonder"; };
+            Alice { org.apache.zookeeper.server.auth.DigestLoginModule required username="alice" password="wonder"; };
+            """;
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    private final Loads loads = new Loads(testbed);
+
+    private void survive(Ensemble ensemble) throws Exception {
+        loads.survive(CHANGES, ensemble, ensemble.member(3));
+        loads.finish();
+    }
+
+    /// Each counter's ACL admits only one of the session's identities.
+    @Test
+    void aConnectionKeepsItsTlsSaslAndDigestIdentities() throws Exception {
+        var authority = new Authority("authority");
+        Path directory = testbed.directory();
+        String trusted = authority.publish(directory.resolve("trusted.pem")).toString();
+        Path serverKeys = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
+        Path clientKeys = Authority.write(authority.issue("CN=alice"), directory.resolve("alice.pem"));
+        Path logins = Files.writeString(directory.resolve("jaas.conf"), LOGINS);
+        Ensemble ensemble = testbed.proxiedEnsemble(
+                3,
+                Load.settings(Map.of(
+                        "authProvider.1",
+                        "org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+                        "ssl.keyStore.location",
+                        serverKeys.toString(),
+                        "ssl.trustStore.location",
+                        trusted)));
+        int securePort = Ports.reserve();
+        for (Member member : ensemble.members()) {
+            Jaas.use(logins, member);
+            member.configure("secureClientPort=" + (member.id() == 1 ? securePort : Ports.reserve()));
+        }
+        ensemble.start();
+
+        AutoCloseable _ = testbed.closing(Jaas.useForClients(logins));
+        var config = new ZKClientConfig();
+        Map.of(
+                        "zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty",
+                        "zookeeper.client.secure", "true",
+                        "zookeeper.ssl.keyStore.location", clientKeys.toString(),
+                        "zookeeper.ssl.trustStore.location", trusted,
+                        "zookeeper.sasl.clientconfig", "Alice",
+                        "zookeeper.fips-mode", "false")
+                .forEach(config::setProperty);
+        StockClient alice =
+                testbed.closing(StockClient.connect("127.0.0.1:" + securePort, Load.SESSION_MILLIS, config));
+        alice.awaitEvent(KeeperState.SaslAuthenticated);
+        alice.zk().addAuthInfo("digest", "alice:secret".getBytes(UTF_8));
+        for (Id id : List.of(
+                new Id("x509", "CN=alice"),
+                new Id("sasl", "alice"),
+                new Id("digest", DigestAuthenticationProvider.generateDigest("alice:secret")))) {
+            // The client searches the list for null, which an immutable list rejects.
+            List<ACL> acl = new ArrayList<>(List.of(new ACL(Perms.ALL, id)));
+            loads.add(new Counter(alice, alice, "/" + id.getScheme(), acl, Integer.BYTES));
+        }
+        survive(ensemble);
+    }
+
+    @Test
+    @Tag("long")
+    void largeValuesInFlightAreWrittenOnce() throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of())).start();
+        loads.addCounters(ensemble.members().subList(0, 2), 500_000);
+        survive(ensemble);
+    }
+
+    @Test
+    void localAndUpgradedSessionsContinue() throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(
+                        3,
+                        Load.settings(Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true")))
+                .start();
+        loads.addCounters(ensemble.member(1), ensemble.member(2));
+        StockClient upgraded = loads.connect(ensemble.member(1));
+        upgraded.create("/upgraded", CreateMode.EPHEMERAL);
+
+        survive(ensemble);
+
+        assertThat(ensemble.member(1).metric("zk_global_sessions")).isOne();
+        upgraded.assertOwns("/upgraded");
+        Counter.assertUndisturbed(upgraded);
+    }
+
+    @Test
+    void anObserverKeepsItsClients() throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(
+                        new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4)), Load.settings(Map.of()))
+                .start();
+        loads.addCounters(ensemble.member(4), ensemble.member(1));
+        survive(ensemble);
+    }
+
+    @Test
+    void clientsSurviveAReconfigurationThatRemovesTheLeader() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("reconfigEnabled", "true", "skipACL", "yes")))
+                .start();
+        Member removed = ensemble.member(3);
+        LeaderChange.moveTo(removed);
+        loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
+        StockClient operator = loads.connect(ensemble.member(1));
+
+        byte[] config = operator.admin().reconfigure(null, "3", null, -1, new Stat());
+
+        assertThat(new String(config, UTF_8)).contains("server.1=", "server.2=").doesNotContain("server.3=");
+        Member _ = Ensemble.leaderAmong(ensemble.allExcept(removed));
+        loads.finish();
+        Counter.assertUndisturbed(operator);
+    }
+
+    @Test
+    void aLeaderWhoseDiskHangsHandsOver() throws Exception {
+        handOverAfter(HangingDisk::hang, "its disk does not complete writes");
+    }
+
+    @Test
+    @Tag("long")
+    void aLeaderWhoseDiskStaysSlowHandsOver() throws Exception {
+        handOverAfter(HangingDisk::slowDown, "its disk is far slower");
+    }
+
+    private void handOverAfter(ThrowingConsumer<HangingDisk> fault, String reason) throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of()));
+        Member leader = ensemble.member(3);
+        HangingDisk disk = testbed.closing(new HangingDisk(leader));
+        ensemble.start();
+        loads.addCounters(ensemble.member(1), ensemble.member(2));
+        LeaderChange.moveTo(leader);
+        loads.awaitProgress();
+
+        fault.accept(disk);
+
+        Member _ = Ensemble.leaderAmong(ensemble.allExcept(leader));
+        loads.awaitProgress();
+        Eventually.passes(
+                "the leader logs the reason",
+                () -> assertThat(leader.logAfter(0)).containsPattern("hands over the leadership to \\d: " + reason));
+        disk.resume();
+        ensemble.awaitServing();
+        loads.finish();
+    }
+}

@@ -1,0 +1,56 @@
+package io.quorate.acceptance.failover;
+
+import static io.quorate.acceptance.failover.LeaderChange.FREEZE;
+import static io.quorate.acceptance.failover.LeaderChange.KILL;
+import static io.quorate.acceptance.failover.LeaderChange.PARTITION;
+import static io.quorate.acceptance.failover.LeaderChange.REQUEST;
+import static io.quorate.acceptance.failover.LeaderChange.STOP;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Testbed;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// The Java client, Curator's recipes, kazoo and the C client notice no change of leader.
+final class LeaderChangesTest {
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @Test
+    void clientsNoticeNoKindOfChange() throws Exception {
+        survive(List.of(LeaderChange.values()));
+    }
+
+    /// The handovers that prepare these changes come on top.
+    @Test
+    @Tag("long")
+    void clientsNoticeNoneOfAHundredChanges() throws Exception {
+        List<LeaderChange> ten = List.of(STOP, KILL, REQUEST, FREEZE, REQUEST, KILL, STOP, REQUEST, PARTITION, REQUEST);
+        survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList());
+    }
+
+    private void survive(List<LeaderChange> changes) throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of()));
+        Member first = ensemble.member(1);
+        Member second = ensemble.member(2);
+        Member victim = ensemble.member(3).asProcess();
+        ensemble.start();
+        Loads loads = new Loads(testbed)
+                .addCounters(first, second)
+                .add(new CuratorLoad(List.of(first, second)))
+                .add(ProgramLoad.kazoo(first, testbed.directory()))
+                .add(ProgramLoad.inC(second, testbed.directory()));
+
+        loads.survive(changes, ensemble, victim);
+
+        loads.finish();
+        TreeImage _ = Agreement.assertSameTrees(ensemble);
+    }
+}

@@ -1,0 +1,65 @@
+package io.quorate.acceptance.failover;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import java.util.ArrayList;
+import java.util.List;
+
+/// All loads of one test. The testbed closes them.
+final class Loads {
+    private final Testbed testbed;
+    private final List<Load> loads = new ArrayList<>();
+
+    Loads(Testbed testbed) {
+        this.testbed = testbed;
+    }
+
+    Loads add(Load load) {
+        loads.add(testbed.closing(load));
+        return this;
+    }
+
+    /// Adds a {@link Counter} at each server. Its witness uses the next server.
+    Loads addCounters(List<Member> servers, int valueBytes) throws Exception {
+        for (int i = 0; i < servers.size(); i++) {
+            StockClient witness = connect(servers.get((i + 1) % servers.size()));
+            add(new Counter(connect(servers.get(i)), witness, "/counter-" + loads.size(), Counter.OPEN, valueBytes));
+        }
+        return this;
+    }
+
+    Loads addCounters(Member... servers) throws Exception {
+        return addCounters(List.of(servers), Integer.BYTES);
+    }
+
+    /// A session that outlasts each change of leader.
+    StockClient connect(Member server) {
+        return testbed.closing(StockClient.connect(server.address(), Load.SESSION_MILLIS));
+    }
+
+    /// Makes `victim` the leader before each change, so that no other server is stopped or cut off.
+    void survive(List<LeaderChange> changes, Ensemble ensemble, Member victim) {
+        awaitProgress();
+        for (LeaderChange change : changes) {
+            LeaderChange.moveTo(victim);
+            awaitProgress();
+            change.replace(victim, ensemble);
+            awaitProgress();
+            change.undo(victim, ensemble);
+            ensemble.awaitServing();
+        }
+    }
+
+    void awaitProgress() {
+        loads.forEach(Load::awaitProgress);
+    }
+
+    void finish() throws Exception {
+        awaitProgress();
+        for (Load load : loads) {
+            load.finish();
+        }
+    }
+}

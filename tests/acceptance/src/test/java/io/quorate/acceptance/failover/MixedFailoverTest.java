@@ -1,0 +1,109 @@
+package io.quorate.acceptance.failover;
+
+import static io.quorate.acceptance.harness.Flavor.APACHE;
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
+import io.quorate.harness.TcpProxy;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Quorate keeps its clients in an ensemble with ZooKeeper's servers.
+final class MixedFailoverTest {
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    private final Loads loads = new Loads(testbed);
+
+    private void finish(Ensemble ensemble) throws Exception {
+        loads.finish();
+        ensemble.awaitServing();
+        TreeImage _ = Agreement.assertSameTrees(ensemble);
+    }
+
+    /// ZooKeeper's servers keep the usual limits. They need no HTTP server, and the jars of older releases lack it.
+    private Ensemble ensemble(List<Flavor> flavors, Map<String, String> more) throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors), Load.settings(more));
+        for (Member member : ensemble.members()) {
+            if (member.flavor() != QUORATE) {
+                member.configure("admin.enableServer=false\ninitLimit=60\nsyncLimit=30");
+            }
+        }
+        return ensemble;
+    }
+
+    @Test
+    @Tag("long")
+    void clientsSurviveWhenQuorateSucceedsAZooKeeperLeader() throws Exception {
+        Ensemble ensemble =
+                ensemble(List.of(QUORATE, QUORATE, APACHE), Map.of()).startLedBy(3);
+        loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
+        ensemble.member(3).stop();
+        finish(ensemble);
+    }
+
+    /// Server 1 has no weight, so it cannot win the election.
+    @Test
+    void clientsSurviveTheElectionOfAZooKeeperLeader() throws Exception {
+        Ensemble ensemble = ensemble(
+                        List.of(QUORATE, APACHE, APACHE, APACHE), Map.of("group.1", "1:2:3:4", "weight.1", "0"))
+                .start();
+        loads.addCounters(ensemble.member(1)).awaitProgress();
+        ensemble.leader().stop();
+        assertThat(ensemble.leader().flavor()).isEqualTo(APACHE);
+        finish(ensemble);
+    }
+
+    @Test
+    void clientsSurviveBrokenLinksToAZooKeeperLeaderThatStays() throws Exception {
+        breakLinks(APACHE);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "APACHE_.*")
+    void clientsSurviveBrokenLinksToALeaderOfAnOlderRelease(Flavor release) throws Exception {
+        breakLinks(release);
+    }
+
+    private void breakLinks(Flavor zooKeeper) throws Exception {
+        Ensemble ensemble =
+                ensemble(List.of(zooKeeper, zooKeeper, QUORATE), Map.of()).startLedBy(2);
+        Member leader = ensemble.member(2);
+        Member follower = ensemble.member(3);
+        loads.addCounters(follower, follower).awaitProgress();
+        TcpProxy link = ensemble.proxies().toQuorumPort(follower, leader);
+
+        for (int i = 0; i < 3; i++) {
+            int before = link.acceptedCount();
+            link.resetMidMessage();
+            Eventually.holds("the follower reconnects", () -> link.acceptedCount() > before);
+            loads.awaitProgress();
+        }
+
+        assertThat(leader.mode()).contains(Mode.LEADER);
+        finish(ensemble);
+    }
+
+    @Test
+    void aZooKeeperFollowerFindsTheSuccessorAfterAHandover() throws Exception {
+        Ensemble ensemble =
+                ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of()).startLedBy(3);
+        loads.addCounters(ensemble.member(1));
+        loads.survive(List.of(LeaderChange.REQUEST, LeaderChange.STOP), ensemble, ensemble.member(3));
+        finish(ensemble);
+    }
+}

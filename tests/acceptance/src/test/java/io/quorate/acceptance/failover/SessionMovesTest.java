@@ -1,0 +1,86 @@
+package io.quorate.acceptance.failover;
+
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.Workload;
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.TcpProxy;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A Quorate leader commits a txn when a session moves. ZooKeeper's followers log, apply and reload it.
+final class SessionMovesTest {
+    private static final int MOVE_CXID = Integer.MIN_VALUE;
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    /// The number of such txns in a server's log files.
+    static long loggedMoves(Member member) {
+        return member.data().logs().stream()
+                .flatMap(log -> DataFiles.entries(log).stream())
+                .filter(entry -> ByteBuffer.wrap(entry).getInt(Long.BYTES) == MOVE_CXID)
+                .count();
+    }
+
+    @Test
+    void aClientMovesToZooKeeperAndBack() throws Exception {
+        moveToAndFrom(Flavor.APACHE);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "APACHE_.*")
+    void aClientMovesToAnOlderReleaseAndBack(Flavor release) throws Exception {
+        moveToAndFrom(release);
+    }
+
+    private void moveToAndFrom(Flavor flavor) throws Exception {
+        // An election on a busy machine could make ZooKeeper the leader.
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE, QUORATE, flavor), Map.of("leaderTimeoutMillis", "0"))
+                .startLedBy(2);
+        Member zooKeeper = ensemble.member(3);
+        TcpProxy toQuorate = testbed.closing(TcpProxy.to(ensemble.member(1).clientPort()));
+        TcpProxy toZooKeeper = testbed.closing(TcpProxy.to(zooKeeper.clientPort()));
+        toZooKeeper.disconnect();
+        Workload workload = testbed.closing(new Workload(
+                ensemble.connectString(),
+                toQuorate.address() + "," + toZooKeeper.address(),
+                1,
+                new Workload.Pace(60_000, Worker.PAUSE)));
+        workload.awaitProgress();
+
+        move(workload, toQuorate, toZooKeeper);
+        move(workload, toZooKeeper, toQuorate);
+
+        zooKeeper.stop();
+        assertThat(loggedMoves(zooKeeper)).isEqualTo(2);
+        zooKeeper.start();
+        ensemble.awaitServing();
+        workload.awaitProgress();
+        workload.pause();
+        workload.verify(Agreement.assertSameTrees(ensemble));
+        workload.endSessions();
+        TreeImage _ = Agreement.stopAndAssertSameData(ensemble);
+    }
+
+    private static void move(Workload workload, TcpProxy from, TcpProxy to) {
+        to.heal();
+        from.disconnect();
+        workload.awaitProgress();
+    }
+}

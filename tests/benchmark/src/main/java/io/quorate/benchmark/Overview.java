@@ -118,7 +118,7 @@ final class Overview {
                 .toList();
     }
 
-    /// The servers other than the floor, and than etcd, which is only in the {@link FailoverTable}.
+    /// The servers other than the floor and etcd, which is only in the {@link FailoverTable}.
     List<String> candidates() {
         return candidates;
     }

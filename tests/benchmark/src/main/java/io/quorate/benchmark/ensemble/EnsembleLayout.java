@@ -3,7 +3,7 @@ package io.quorate.benchmark.ensemble;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.TlsKeys;
 import io.quorate.harness.Command;
-import io.quorate.harness.FaultyDisk;
+import io.quorate.harness.FlushFaults;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
@@ -138,7 +138,7 @@ final class EnsembleLayout {
 
     private void add(ServerFiles files, int clientPort, Endpoint clients, List<String> options) throws IOException {
         Command command = candidate.server(files, spec.heapMegabytes(), options);
-        var disk = new FaultyDisk(files.directory());
+        var disk = new FlushFaults(files.directory());
         try {
             servers.add(new Server(
                     files, clientPort, clients, spec.faultyDisks() ? disk.launching(command) : command, disk));

@@ -2,7 +2,7 @@ package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.harness.Command;
-import io.quorate.harness.FaultyDisk;
+import io.quorate.harness.FlushFaults;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +20,14 @@ final class Server {
     final Endpoint clients;
 
     /// Has an effect only if the ensemble has faulty disks.
-    final FaultyDisk disk;
+    final FlushFaults disk;
 
     private final Command command;
     private @Nullable Process process;
     private @Nullable JvmMonitor jvmMonitor;
     private boolean killed;
 
-    Server(ServerFiles files, int clientPort, Endpoint clients, Command command, FaultyDisk disk) {
+    Server(ServerFiles files, int clientPort, Endpoint clients, Command command, FlushFaults disk) {
         this.files = files;
         this.clientPort = clientPort;
         this.clients = clients;

@@ -14,15 +14,15 @@ import java.util.Objects;
 
 /// Blocks or delays the fsyncs of one server. Start the server with {@link #preloadEnvironment} or through
 /// {@link #launching}. Needs Linux and gcc.
-public class FaultyDisk implements AutoCloseable {
-    private static final String SOURCE = "faulty_disk.c";
+public class FlushFaults implements AutoCloseable {
+    private static final String SOURCE = "flush_faults.c";
 
     private final Path directory;
     private final Path marker;
     private final Path slowMarker;
 
     /// @param directory an existing directory that belongs to the server
-    public FaultyDisk(Path directory) {
+    public FlushFaults(Path directory) {
         this.directory = directory.toAbsolutePath();
         marker = this.directory.resolve("disk-hangs");
         slowMarker = this.directory.resolve("disk-is-slow");
@@ -31,13 +31,13 @@ public class FaultyDisk implements AutoCloseable {
     /// The variables that preload a library, for a server that flushes through the C library.
     public final Map<String, String> preloadEnvironment() {
         var environment = new HashMap<>(markers());
-        environment.put("LD_PRELOAD", compile("faulty_disk.so", "-shared", "-fPIC"));
+        environment.put("LD_PRELOAD", compile("flush_faults.so", "-shared", "-fPIC"));
         return environment;
     }
 
     /// A copy of the command whose system calls are intercepted. This works for any program, also one in Go.
     public final Command launching(Command server) {
-        Command launched = server.through(List.of(compile("faulty_disk", "-DLAUNCHER")));
+        Command launched = server.through(List.of(compile("flush_faults", "-DLAUNCHER")));
         for (Map.Entry<String, String> variable : markers().entrySet()) {
             launched = launched.with(variable.getKey(), variable.getValue());
         }
@@ -50,7 +50,7 @@ public class FaultyDisk implements AutoCloseable {
 
     /// Returns the path of the output.
     private String compile(String name, String... options) {
-        try (InputStream source = Objects.requireNonNull(FaultyDisk.class.getResourceAsStream(SOURCE), SOURCE)) {
+        try (InputStream source = Objects.requireNonNull(FlushFaults.class.getResourceAsStream(SOURCE), SOURCE)) {
             Files.copy(source, directory.resolve(SOURCE), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + SOURCE + " to " + directory, e);

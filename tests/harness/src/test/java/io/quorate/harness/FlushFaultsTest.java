@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 @EnabledOnOs(OS.LINUX)
-final class FaultyDiskTest {
+final class FlushFaultsTest {
     @TempDir
     Path directory = Path.of("");
 
@@ -28,7 +28,7 @@ final class FaultyDiskTest {
     }
 
     /// Starts a program that writes a file and flushes it, and returns when the file is written.
-    private Process startFlush(FaultyDisk disk) throws IOException {
+    private Process startFlush(FlushFaults disk) throws IOException {
         Command write = Command.of("dd", "if=/dev/zero", "of=file", "bs=1", "count=1", "conv=fdatasync");
         Process process = disk.launching(write.in(directory)).startWithLog(directory.resolve("log"));
         Eventually.holds("the file is written", () -> Files.size(directory.resolve("file")) == 1);
@@ -37,7 +37,7 @@ final class FaultyDiskTest {
 
     @Test
     void aFlushEndsOnlyAfterTheDiskResumes() throws Exception {
-        try (var disk = new FaultyDisk(directory)) {
+        try (var disk = new FlushFaults(directory)) {
             disk.hang();
             Process process = startFlush(disk);
             Eventually.stays("the flush hangs", Duration.ofMillis(300), process::isAlive);
@@ -48,7 +48,7 @@ final class FaultyDiskTest {
 
     @Test
     void killingAServerWhoseDiskHangsLeavesNoProcess() throws Exception {
-        try (var disk = new FaultyDisk(directory)) {
+        try (var disk = new FlushFaults(directory)) {
             disk.hang();
             Process process = startFlush(disk);
             List<ProcessHandle> children = process.children().toList();

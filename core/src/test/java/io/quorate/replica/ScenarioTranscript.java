@@ -248,6 +248,7 @@ final class ScenarioTranscript {
             case PeerMessage.HandOver(ServerId successor) -> "HANDOVER successor=" + successor;
             case PeerMessage.HandOverRequest(ServerId successor) -> "HANDOVERREQUEST successor=" + successor;
             case PeerMessage.HandOverRefused(String reason) -> "HANDOVERREFUSED " + reason;
+            case PeerMessage.LastMove(Zxid zxid) -> "LASTMOVE " + zxid;
             case PeerMessage.InSync(List<ServerId> voters) -> "INSYNC " + voters;
             case PeerMessage.Unrecognized(int type) -> "packet of type " + type;
         };

@@ -201,6 +201,7 @@ final class BackupObserver {
             case PeerMessage.HandOver ignored -> {}
             case PeerMessage.HandOverRefused ignored -> {}
             case PeerMessage.InSync ignored -> {}
+            case PeerMessage.LastMove ignored -> {}
             case PeerMessage.Revalidated ignored -> {}
             case PeerMessage.Synced ignored -> {}
             case PeerMessage.Unrecognized ignored -> {}

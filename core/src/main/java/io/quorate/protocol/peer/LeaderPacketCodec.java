@@ -34,6 +34,7 @@ import java.util.List;
 /// HANDOVER            -1                      long successor
 /// HANDOVERREFUSED     -1                      the reason in UTF-8
 /// INSYNC              -1                      { long server }...
+/// LASTMOVE            of the last move        -
 /// ```
 final class LeaderPacketCodec {
     /// Signals that the leader supports the extension operations. ZooKeeper learners ignore data after the
@@ -63,6 +64,7 @@ final class LeaderPacketCodec {
             case Packet.HANDOVER -> new PeerMessage.HandOver(readDesignatedLeader(packet));
             case Packet.HANDOVERREFUSED ->
                 new PeerMessage.HandOverRefused(new String(packet.requireData().readRest(), StandardCharsets.UTF_8));
+            case Packet.LASTMOVE -> new PeerMessage.LastMove(zxid);
             case Packet.INSYNC -> readInSync(packet.requireData());
             default -> new PeerMessage.Unrecognized(packet.type());
         };
@@ -105,6 +107,7 @@ final class LeaderPacketCodec {
                 out.writeBytes(reason.getBytes(StandardCharsets.UTF_8));
                 Packet.endData(begin, List.of(), out);
             }
+            case PeerMessage.LastMove(Zxid zxid) -> Packet.write(Packet.LASTMOVE, zxid, out);
             case PeerMessage.InSync(List<ServerId> voters) -> Packet.writeServers(Packet.INSYNC, voters, out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }

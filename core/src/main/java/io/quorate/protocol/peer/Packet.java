@@ -37,6 +37,7 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     static final int HANDOVERREQUEST = 1002;
     static final int HANDOVERREFUSED = 1003;
     static final int INSYNC = 1004;
+    static final int LASTMOVE = 1005;
 
     static final int TYPE_AND_ZXID_BYTES = 12;
 

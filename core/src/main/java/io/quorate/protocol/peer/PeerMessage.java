@@ -157,6 +157,9 @@ public sealed interface PeerMessage {
         }
     }
 
+    /// LASTMOVE: follows a snapshot, which hides txns. No txn of it after `zxid` has moved a session.
+    record LastMove(Zxid zxid) implements FromLeader {}
+
     /// An unknown packet type. Both sides ignore it.
     record Unrecognized(int type) implements FromLearner, FromLeader {}
 }

@@ -1,7 +1,6 @@
 package io.quorate.replica.clients;
 
 import io.quorate.model.Invariant;
-import io.quorate.model.OpCode;
 import io.quorate.operation.Extensions;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a server's clients while it has no leader. Nothing is answered, not even a ping, until the server is
@@ -60,6 +58,7 @@ final class Hold {
     private final long epoch;
 
     private final boolean hadExtensions;
+    private final boolean hadLoggedMoves;
     private final boolean hadObserverMaster;
     private final long startedAtNanos;
     private final long handshakesUntilNanos;
@@ -85,6 +84,7 @@ final class Hold {
         this.replies = replies;
         epoch = history.currentEpoch();
         hadExtensions = lost.supportsExtensions();
+        hadLoggedMoves = lost.logsSessionMoves();
         hadObserverMaster = lost.hasObserverMaster();
         startedAtNanos = clock.nowNanos();
         long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
@@ -149,7 +149,7 @@ final class Hold {
         missed.add(txn);
         if (rejoined != null) {
             // This server is synchronized, so the txn is committed.
-            deliverMissedTxns(applied.tree());
+            deliverMissedTxns(applied.tree(), rejoined);
         }
     }
 
@@ -199,7 +199,7 @@ final class Hold {
         if (missed.seenZxid().isAfter(history.tree().zxid())) {
             closeIf(client -> true, "the leader lacks txns that the client may have seen");
         }
-        deliverMissedTxns(history.tree());
+        deliverMissedTxns(history.tree(), leader);
         if (history.currentEpoch() != epoch) {
             // The new history is final for the old epoch: a write that it lacks can never be committed.
             return true;
@@ -213,22 +213,25 @@ final class Hold {
         return false;
     }
 
-    private void deliverMissedTxns(Tree current) {
+    private void deliverMissedTxns(Tree current, Upstream leader) {
         if (!missed.isComplete()) {
-            closeIf(this::dependsOnMissedTxns, "this server cannot tell which changes the client has missed");
+            closeIf(
+                    client -> client.hasWritesInFlight()
+                            || clients.watches().hasWatcher(client.connection().value()),
+                    "this server cannot tell which changes the client has missed");
+            if (mayHaveMissedMoves(leader)) {
+                closeIf(
+                        client -> !localSessions.contains(client.session()),
+                        "this server cannot tell whether the session has moved");
+            }
         }
         missed.deliver(current, replies::onMissedCommit);
     }
 
-    /// A held write depends on them too, because they might show that the session has moved.
-    private boolean dependsOnMissedTxns(Client client) {
-        return client.hasWritesInFlight()
-                || clients.watches().hasWatcher(client.connection().value())
-                || heldRequests(client).anyMatch(request -> request.op().kind() == OpCode.Kind.WRITE);
-    }
-
-    private Stream<Request> heldRequests(Client client) {
-        return requests.getOrDefault(client.connection(), List.of()).stream().map(Event.ClientRequest::request);
+    /// The leader of an epoch in between may have moved sessions without a txn.
+    private boolean mayHaveMissedMoves(Upstream leader) {
+        boolean allLogged = hadLoggedMoves && leader.logsSessionMoves() && history.currentEpoch() <= epoch + 1;
+        return !allLogged || history.lastMove().isAfter(missed.seenZxid());
     }
 
     /// A write may still be on its way through an observer master. ZooKeeper's leader may still read the former link,

@@ -14,6 +14,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.SessionMove;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Settings;

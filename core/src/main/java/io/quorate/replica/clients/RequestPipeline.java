@@ -105,7 +105,7 @@ public final class RequestPipeline {
         for (Client client : clients.all()) {
             resentWrites += resend(client, leader);
         }
-        ended.release(this::onRequest, this::onHandshake);
+        ended.release(this::onReleased, this::onHandshake);
         ended.report(resentWrites);
     }
 
@@ -281,8 +281,20 @@ public final class RequestPipeline {
             }
             return;
         }
+        admit(client, xid, received, upstream);
+    }
+
+    /// The request arrived earlier, so it does not show that the client is still there.
+    private void onReleased(ConnectionId connection, int xid, Request received) {
+        Client client = clients.byConnection(connection);
+        if (client != null && !client.isClosing() && upstream != null) {
+            admit(client, xid, received, upstream);
+        }
+    }
+
+    private void admit(Client client, int xid, Request received, Upstream leader) {
         if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
-            upstream.touch(client.session(), client.timeoutMillis());
+            leader.touch(client.session(), client.timeoutMillis());
         }
         if (!throttle.deferIfNeeded(client, xid, received)) {
             process(client, xid, received);

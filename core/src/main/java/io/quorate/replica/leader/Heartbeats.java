@@ -99,7 +99,9 @@ public final class Heartbeats {
             }
         }
         updateInSync();
-        pipeline.onSessionsRenewed(lastQuorumContactNanos());
+        if (settings.failover().holdsClients()) {
+            pipeline.onSessionsRenewed(lastQuorumContactNanos());
+        }
         return settings.failover().detectsSilence() && !oracle.applies() ? checkQuorum() : null;
     }
 

@@ -159,6 +159,10 @@ public final class Learner {
         return supportsFailover && stage == Stage.ACTIVE;
     }
 
+    boolean supportsFailover() {
+        return supportsFailover;
+    }
+
     void startHeartbeats(Silence timer) {
         silence = timer;
     }

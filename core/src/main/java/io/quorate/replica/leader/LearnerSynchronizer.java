@@ -127,6 +127,9 @@ public final class LearnerSynchronizer {
     private void sendSnapshot(Learner learner, Tree tree, SnapshotPart alreadyReceived) {
         send(learner, new PeerMessage.Snap(tree.zxid(), alreadyReceived));
         outbox.emit(new Effect.SendSnapshot(learner.link(), tree, alreadyReceived));
+        if (learner.supportsFailover() && settings.failover().holdsClients()) {
+            send(learner, new PeerMessage.LastMove(history.lastMove()));
+        }
         learner.markSnapshotSent();
         if (!learner.runsZooKeeper()) {
             unfinished.add(learner, tree, clock.nowNanos());

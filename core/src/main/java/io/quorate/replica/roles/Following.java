@@ -303,6 +303,11 @@ public final class Following implements Role {
             case PeerMessage.Revalidated(SessionId session, boolean valid) -> onRevalidated(session, valid);
             case PeerMessage.HandOver(ServerId next) -> onHandOver(next);
             case PeerMessage.HandOverRefused(String reason) -> outbox.emit(new Effect.HandOverRefused(reason));
+            case PeerMessage.LastMove(Zxid zxid) -> {
+                if (expect(Phase.SYNCHRONIZATION, "LASTMOVE")) {
+                    history.setLastMove(zxid);
+                }
+            }
             case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;
             case PeerMessage.Synced ignored -> forwarding.onSyncReply(proposals.committed());
             case PeerMessage.Inform(LoggedTxn txn) -> onInform(txn);

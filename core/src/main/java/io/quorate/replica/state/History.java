@@ -3,6 +3,7 @@ package io.quorate.replica.state;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.SessionMove;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.tree.Applied;
@@ -32,6 +33,10 @@ public final class History {
     private Tree tree;
     private Zxid lastLogged;
     private Zxid durable;
+
+    /// No applied txn after this one is a {@link SessionMove}.
+    private Zxid lastMove;
+
     private long loggedBytes;
     private long acceptedEpoch;
     private long currentEpoch;
@@ -55,6 +60,7 @@ public final class History {
         recovered.recent().forEach(recent::add);
         lastLogged = tree.zxid();
         durable = lastLogged;
+        lastMove = lastLogged;
         acceptedEpoch = recovered.acceptedEpoch();
         currentEpoch = recovered.currentEpoch();
     }
@@ -81,6 +87,18 @@ public final class History {
 
     public Zxid lastLogged() {
         return lastLogged;
+    }
+
+    /// The last applied txn that may have moved a session. After a start or a snapshot, that is any txn up to then.
+    public Zxid lastMove() {
+        return lastMove;
+    }
+
+    /// The sender of a snapshot knows that none of its txns after `zxid` has moved a session.
+    public void setLastMove(Zxid zxid) {
+        if (zxid.isAtMost(lastMove)) {
+            lastMove = zxid;
+        }
     }
 
     /// The total size of all txns appended since startup.
@@ -181,6 +199,7 @@ public final class History {
         tree = other;
         recentChanges.reset(tree.zxid());
         lastLogged = tree.zxid();
+        lastMove = lastLogged;
     }
 
     /// Replaces the whole state with `restored` once that is durable. Nothing may be appended until then.
@@ -253,6 +272,9 @@ public final class History {
             tree = applied.tree();
             recent.add(entry.txn());
             recentChanges.add(zxid, applied.changes());
+            if (SessionMove.isLoggedBy(entry.txn())) {
+                lastMove = zxid;
+            }
             onApplied.accept(entry.txn(), applied);
         }
     }

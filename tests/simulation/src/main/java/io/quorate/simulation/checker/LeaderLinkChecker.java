@@ -68,6 +68,7 @@ final class LeaderLinkChecker {
             case PeerMessage.Snap(Zxid zxid, var _) -> kept = zxid;
             // ZooKeeper and earlier releases do not know these packets.
             case PeerMessage.HandOver _, PeerMessage.InSync _ -> expect(supportsFailover && active, message);
+            case PeerMessage.LastMove _ -> expect(supportsFailover && !newLeaderSent, message);
             case PeerMessage.HandOverRefused _ -> expect(handOverRequests-- > 0, message);
             case PeerMessage.Diff _,
                     PeerMessage.Commit _,

@@ -129,6 +129,7 @@ final class LearnerLinkChecker {
             case PeerMessage.Synced _, PeerMessage.Revalidated _ -> expect(stage == Stage.ACTIVE, message);
             case PeerMessage.Inform(LoggedTxn txn) -> informed(txn, message);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId _) -> informed(txn, message);
+            case PeerMessage.LastMove _ -> expect(stage == Stage.SYNCHRONIZING && leaderSupportsFailover, message);
             case PeerMessage.HandOver _, PeerMessage.HandOverRefused _, PeerMessage.InSync _ ->
                 expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);

@@ -186,6 +186,7 @@ final class MessageChecker {
                     PeerMessage.Revalidated _,
                     PeerMessage.HandOver _,
                     PeerMessage.HandOverRefused _,
+                    PeerMessage.LastMove _,
                     PeerMessage.Unrecognized _ -> {
                 // These messages do not refer to the history.
             }
@@ -229,6 +230,7 @@ final class MessageChecker {
                     PeerMessage.LeaderPing _,
                     PeerMessage.Synced _,
                     PeerMessage.HandOverRefused _,
+                    PeerMessage.LastMove _,
                     PeerMessage.Revalidated _ -> master.applied().zxid();
             case PeerMessage.CommitAndActivate _,
                     PeerMessage.HandOver _,

@@ -146,6 +146,7 @@ final class ModelFollower implements ModelRole {
                     PeerMessage.HandOver _,
                     PeerMessage.HandOverRefused _,
                     PeerMessage.InSync _,
+                    PeerMessage.LastMove _,
                     PeerMessage.Unrecognized _ -> {
                 // Replies to client requests or messages for observers; the model has no use for either.
             }

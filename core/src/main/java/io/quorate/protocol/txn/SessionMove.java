@@ -1,8 +1,6 @@
-package io.quorate.replica.clients;
+package io.quorate.protocol.txn;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.protocol.txn.Txn;
 
 /// The txn that a leader commits before a session resumes on another server. The former server may not notice that
 /// the client has left. The txn tells it, also in a later epoch, not to send that connection's writes again.

@@ -1,7 +1,6 @@
 package io.quorate.replica;
 
 import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
-import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A leader names its successor. The first leader is the voter with the highest id.
+/// A leader names its successor on request. The first leader is the voter with the highest id.
 class HandOverTest {
     private LockstepEnsemble ensemble = new LockstepEnsemble(3);
 
@@ -32,10 +31,6 @@ class HandOverTest {
         return ensemble.reportsOf(id, Effect.HandOverRefused.class).stream()
                 .map(Effect.HandOverRefused::reason)
                 .toList();
-    }
-
-    private boolean hasHadAnElection() {
-        return ensemble.servers.keySet().stream().map(ensemble::explanations).anyMatch(log -> log.contains("round 2"));
     }
 
     private void enableReconfig() {
@@ -58,7 +53,7 @@ class HandOverTest {
 
         assertThat(ensemble.leaderId()).isEqualTo(1);
         assertThat(ensemble.status(3).state()).isEqualTo(ServerState.FOLLOWING);
-        assertThat(hasHadAnElection()).isFalse();
+        assertThat(ensemble.hasHadAnElection()).isFalse();
         assertThat(clients).allSatisfy(client -> {
             assertThat(client.acknowledged).hasSize(2);
             assertThat(ensemble.loggedXids(1, client)).containsExactly(1, 2);
@@ -78,7 +73,7 @@ class HandOverTest {
         ensemble.passUntil(() -> ensemble.leads(1) && ensemble.allServe());
 
         assertThat(ensemble.loggedXids(1, client)).containsExactly(1, 2, 3);
-        assertThat(hasHadAnElection()).isFalse();
+        assertThat(ensemble.hasHadAnElection()).isFalse();
     }
 
     @ParameterizedTest
@@ -273,6 +268,21 @@ class HandOverTest {
         assertThat(ensemble.loggedXids(2, client)).containsExactly(1);
     }
 
+    /// The followers have LEADERINFO, so they would wait for `initLimit`.
+    @Test
+    void successorWhoseDiskStallsAfterDiscoveryGivesWay() {
+        ensemble.begin();
+        ensemble.onEffect = (server, effect) -> {
+            if (server.id.value() == 1 && effect instanceof Effect.SendToPeer(var _, PeerMessage.LeaderInfo _)) {
+                ensemble.stuckDisks.add(1L);
+            }
+        };
+        ensemble.requestHandOver(3, 1);
+        ensemble.settle();
+
+        assertThat(ensemble.passUntilServing(2, 3)).isBetween(LEADER_TIMEOUT_MILLIS, 3 * LEADER_TIMEOUT_MILLIS);
+    }
+
     @Test
     void electionStartsAtOnceIfTheSuccessorsConnectionsClose() {
         ensemble.begin();
@@ -298,105 +308,5 @@ class HandOverTest {
         assertThat(ensemble.passUntil(() -> ensemble.status(1).state() == ServerState.LOOKING))
                 .isEqualTo(2 * LEADER_TIMEOUT_MILLIS);
         assertThat(ensemble.explanations(1)).contains("no quorum of followers connected after the handover");
-    }
-
-    // ---- without a request
-
-    /// The last zxid is used just before a ping, which would make an idle leader step down.
-    @ParameterizedTest
-    @ValueSource(ints = {0, 100, 300, 490})
-    void leaderHandsOverAtTheEndOfItsZxids(int delayMillis) {
-        ensemble.peers = PeerLimits.DEFAULT.with(new EpochLimits(3, 100));
-        // Heartbeats and pings do not coincide.
-        ensemble.failover = new FailoverSettings(5000, 1200);
-        ensemble.begin();
-        TestClient client = ensemble.open(3);
-        ensemble.pass(delayMillis);
-        client.createMany(3);
-
-        ensemble.passUntil(() -> ensemble.status(3).epoch() == 2 && ensemble.allServe());
-
-        assertThat(ensemble.explanations(3)).contains("the zxids of its epoch are running out");
-        assertThat(hasHadAnElection()).isFalse();
-        assertThat(client.isConnected()).isTrue();
-    }
-
-    @Test
-    void leaderHandsOverWhenItsDiskStalls() {
-        ensemble.begin();
-        TestClient atFollower = ensemble.open(1);
-        TestClient atLeader = ensemble.open(3);
-        ensemble.stuckDisks.add(3L);
-        atLeader.create();
-
-        int millis = ensemble.passUntil(() -> ensemble.leads(1) || ensemble.leads(2));
-        assertThat(millis).isBetween(LEADER_TIMEOUT_MILLIS, LEADER_TIMEOUT_MILLIS * 5 / 4);
-        assertThat(hasHadAnElection()).isFalse();
-        assertThat(atFollower.isConnected()).isTrue();
-
-        ensemble.stuckDisks.clear();
-        ensemble.passUntilServing(3);
-        assertThat(atLeader.acknowledged).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"all disks stall", "a follower is down", "the timeout is 0"})
-    void leaderWithAStalledDiskStaysIf(String condition) {
-        ensemble.failover = new FailoverSettings(5000, condition.equals("the timeout is 0") ? 0 : 800);
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
-        ensemble.stuckDisks.add(3L);
-        if (condition.equals("all disks stall")) {
-            ensemble.stuckDisks.addAll(List.of(1L, 2L));
-        } else if (condition.equals("a follower is down")) {
-            ensemble.kill(2);
-        }
-        client.create();
-
-        ensemble.pass(SYNC_LIMIT_MILLIS / 2);
-        ensemble.stuckDisks.clear();
-        ensemble.pass(1000);
-
-        assertThat(ensemble.leaders).hasSize(1);
-        assertThat(client.acknowledged).hasSize(1);
-    }
-
-    @Test
-    void leaderHandsOverAfterTenSecondsOfSlowFlushes() {
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
-
-        writeFor(9500, client, 10, 100);
-        assertThat(ensemble.leaderId()).isEqualTo(3);
-        writeFor(1000, client, 10, 100);
-
-        assertThat(ensemble.leaderId()).isNotEqualTo(3);
-        assertThat(ensemble.explanations(3)).contains("its disk is far slower than those of its followers");
-    }
-
-    @Test
-    void leaderStaysIfItsLagIsShortOrSimilarOrInterrupted() {
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
-
-        writeFor(11_000, client, 30, 110);
-        writeFor(9000, client, 10, 100);
-        writeFor(100, client, 10, 20);
-        writeFor(9000, client, 10, 100);
-
-        assertThat(ensemble.leaders).hasSize(1);
-    }
-
-    /// Each write is flushed by the followers after `followerMillis`, and by server 3 `lagMillis` later.
-    private void writeFor(int millis, TestClient client, int followerMillis, int lagMillis) {
-        for (int passed = 0; passed < millis; passed += followerMillis + lagMillis) {
-            ensemble.stuckDisks.addAll(List.of(1L, 2L, 3L));
-            client.setData("/");
-            ensemble.pass(followerMillis);
-            ensemble.stuckDisks.removeAll(List.of(1L, 2L));
-            ensemble.pass(lagMillis);
-            ensemble.stuckDisks.clear();
-            ensemble.settle();
-        }
     }
 }

@@ -180,6 +180,11 @@ final class LockstepEnsemble extends TestEnsemble {
                         .toList());
     }
 
+    /// Whether any server has looked for a leader after the first election.
+    boolean hasHadAnElection() {
+        return servers.keySet().stream().map(this::explanations).anyMatch(log -> log.contains("round 2"));
+    }
+
     /// How the learner was last synchronized, such as `trunc and 0 txns`.
     String lastSynchronization(long id) {
         return reportsOf(id, Effect.LearnerSynchronized.class).getLast().description();

@@ -1,0 +1,115 @@
+package io.quorate.replica;
+
+import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
+import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Server 3, the leader, hands over without a request: at the end of its zxids, and because of its disk.
+class AutomaticHandOverTest {
+    private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
+
+    /// With the longest delay, a ping is due before the next heartbeat. An idle leader must not step down there.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 300, 490})
+    void leaderHandsOverAtTheEndOfItsZxids(int delayMillis) {
+        ensemble.peers = PeerLimits.DEFAULT.with(new EpochLimits(3, 100));
+        // Heartbeats and pings do not coincide.
+        ensemble.failover = new FailoverSettings(5000, 1200);
+        ensemble.begin();
+        TestClient client = ensemble.open(3);
+        ensemble.pass(delayMillis);
+        client.createMany(3);
+
+        ensemble.passUntil(() -> ensemble.status(3).epoch() == 2 && ensemble.allServe());
+
+        assertThat(ensemble.explanations(3)).contains("the zxids of its epoch are running out");
+        assertThat(ensemble.hasHadAnElection()).isFalse();
+        assertThat(client.isConnected()).isTrue();
+    }
+
+    @Test
+    void leaderHandsOverWhenItsDiskStalls() {
+        ensemble.begin();
+        TestClient atFollower = ensemble.open(1);
+        TestClient atLeader = ensemble.open(3);
+        ensemble.stuckDisks.add(3L);
+        atLeader.create();
+
+        int millis = ensemble.passUntil(() -> ensemble.leads(1) || ensemble.leads(2));
+        assertThat(millis).isBetween(LEADER_TIMEOUT_MILLIS, LEADER_TIMEOUT_MILLIS * 5 / 4);
+        assertThat(ensemble.hasHadAnElection()).isFalse();
+        assertThat(atFollower.isConnected()).isTrue();
+
+        ensemble.stuckDisks.clear();
+        ensemble.passUntilServing(3);
+        assertThat(atLeader.acknowledged).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all disks stall", "a follower is down", "the timeout is 0"})
+    void leaderWithAStalledDiskStaysIf(String condition) {
+        ensemble.failover = new FailoverSettings(5000, condition.equals("the timeout is 0") ? 0 : 800);
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+        ensemble.stuckDisks.add(3L);
+        if (condition.equals("all disks stall")) {
+            ensemble.stuckDisks.addAll(List.of(1L, 2L));
+        } else if (condition.equals("a follower is down")) {
+            ensemble.kill(2);
+        }
+        client.create();
+
+        ensemble.pass(SYNC_LIMIT_MILLIS / 2);
+        ensemble.stuckDisks.clear();
+        ensemble.pass(1000);
+
+        assertThat(ensemble.leaders).hasSize(1);
+        assertThat(client.acknowledged).hasSize(1);
+    }
+
+    @Test
+    void leaderHandsOverAfterTenSecondsOfSlowFlushes() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+
+        writeFor(9500, client, 10, 100);
+        assertThat(ensemble.leaderId()).isEqualTo(3);
+        writeFor(1000, client, 10, 100);
+
+        assertThat(ensemble.leaderId()).isNotEqualTo(3);
+        assertThat(ensemble.explanations(3)).contains("its disk is far slower than those of its followers");
+    }
+
+    @Test
+    void leaderStaysIfItsLagIsShortOrSimilarOrInterrupted() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+
+        writeFor(11_000, client, 5, 20);
+        writeFor(11_000, client, 30, 110);
+        writeFor(9000, client, 10, 100);
+        writeFor(100, client, 10, 20);
+        writeFor(9000, client, 10, 100);
+
+        assertThat(ensemble.leaders).hasSize(1);
+    }
+
+    /// Each write is flushed by the followers after `followerMillis`, and by server 3 `lagMillis` later.
+    private void writeFor(int millis, TestClient client, int followerMillis, int lagMillis) {
+        for (int passed = 0; passed < millis; passed += followerMillis + lagMillis) {
+            ensemble.stuckDisks.addAll(List.of(1L, 2L, 3L));
+            client.setData("/");
+            ensemble.settle();
+            ensemble.sleep(followerMillis);
+            ensemble.stuckDisks.removeAll(List.of(1L, 2L));
+            ensemble.pass(lagMillis);
+            ensemble.stuckDisks.clear();
+            ensemble.settle();
+        }
+    }
+}

@@ -190,20 +190,22 @@ class HoldLimitsTest {
         ensemble.network.block(3, 1);
         writing.create("/a");
         reading.sync();
-        ensemble.kill(2, 3);
+        ensemble.settle();
+        ensemble.stuckDisks.add(2L);
+        ensemble.kill(3);
         writingLater.create("/b");
         reading.exists("/a");
 
-        ensemble.start(2);
+        ensemble.stuckDisks.clear();
         ensemble.passUntilServing(1);
 
         assertThat(ensemble.lastSynchronization(1)).startsWith("snap");
-        assertThat(List.of(watching, writing, writingLater))
+        assertThat(List.of(watching, writing))
                 .allMatch(client -> client.closedBecause.contains("cannot tell which changes"));
         assertThat(reading.read()).containsExactly("SYNC /: OK", "EXISTS /a: OK");
         assertThat(notified.isConnected()).isTrue();
         assertThat(ensemble.loggedXids(2, writing)).containsExactly(1);
-        assertThat(ensemble.loggedXids(2, writingLater)).isEmpty();
+        assertThat(writingLater.read()).containsExactly("CREATE /b: OK");
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Held clients of a follower whose leader acts as ZooKeeper does, unless a test says otherwise.
 class HoldUnderScriptedLeaderTest {
     private static final SessionId OTHER_SESSION = new SessionId(0x200000000000001L);
+    private static final PeerMessage.Failover LOGS_MOVES = new PeerMessage.Failover(0, true);
     private static final Txn MOVED = new Txn.Failed(ErrorCode.SESSION_MOVED);
 
     private final ScriptedLeader leader = new ScriptedLeader();
@@ -145,7 +146,7 @@ class HoldUnderScriptedLeaderTest {
 
     @Test
     void quorateLeaderIsAskedOnlyForASync() {
-        leader.failover = new PeerMessage.Failover(0, true);
+        leader.failover = LOGS_MOVES;
         TestClient client = begin();
         client.setData("/");
         leader.breakLink();
@@ -257,6 +258,45 @@ class HoldUnderScriptedLeaderTest {
     }
 
     @Test
+    void releasedRequestIsNoSignOfLife() {
+        leader.begin();
+        TestClient client = leader.open(6000);
+        ensemble.silent.add(client);
+        leader.breakLink();
+        client.exists("/");
+        ensemble.pass(1500);
+        leader.lead(2);
+        assertThat(client.read()).containsExactly("EXISTS /: OK");
+        ensemble.pass(2600);
+        leader.send(new PeerMessage.LeaderPing(Zxid.ZERO));
+        leader.breakLink();
+
+        leader.lead(3);
+
+        assertThat(client.closedBecause).contains("is silent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "the lost one", "the new one", "one in between"})
+    void snapshotKeepsIdleClientsOnlyIfNoLeaderMayHaveRunZooKeeper(String zooKeeper) {
+        leader.failover = zooKeeper.equals("the lost one") ? null : LOGS_MOVES;
+        TestClient client = begin();
+        LoggedTxn missed = leader.setData(OTHER_SESSION, 1);
+        leader.breakLink();
+        leader.failover = zooKeeper.equals("the new one") ? null : LOGS_MOVES;
+        long epoch = zooKeeper.equals("one in between") ? 3 : 2;
+
+        leader.discover(epoch);
+        leader.sendSnapshot(
+                ensemble.tree(1).apply(missed.header(), missed.txn()).tree());
+        leader.send(new PeerMessage.LastMove(Zxid.ZERO));
+        leader.establish(epoch);
+
+        assertThat(ensemble.serves(1)).isTrue();
+        assertThat(client.isConnected()).isEqualTo(zooKeeper.equals("none"));
+    }
+
+    @Test
     void observerMasterPortNeedsALeaderThatLogsMoves() {
         ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
         TestClient client = begin();
@@ -292,6 +332,7 @@ class HoldUnderScriptedLeaderTest {
 
     @Test
     void tooManyMissedTxnsDisconnectTheWatchers() {
+        leader.failover = LOGS_MOVES;
         TestClient watching = begin();
         TestClient idle = leader.open();
         watching.watch("/");

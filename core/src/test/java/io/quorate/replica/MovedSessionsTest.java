@@ -7,9 +7,11 @@ import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
 import io.quorate.protocol.txn.Txn;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A client leaves a server that does not notice. The old connection must not write after the new one has opened
 /// (`I-MOVED`).
 class MovedSessionsTest {
+    private static final int EPHEMERAL = 1;
+
     private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
 
     private long loggedMoves(long id) {
@@ -121,6 +125,58 @@ class MovedSessionsTest {
 
         assertThat(former.closedBecause).isEqualTo("the session may have moved to another server");
         assertThat(moved.read()).containsExactly("EXISTS /old: NO_NODE");
+    }
+
+    /// A restarted leader does not know which of its txns are moves. A local session cannot move.
+    @ParameterizedTest
+    @ValueSource(strings = {"no move", "an earlier move", "a move", "a restarted leader"})
+    void snapshotThatMayHideAMoveDisconnectsAllGlobalSessions(String history) {
+        ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(true, 10, 100));
+        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.UPGRADABLE, false);
+        ensemble.begin();
+        TestClient local = ensemble.open(1);
+        TestClient global = ensemble.open(1);
+        TestClient other = ensemble.open(3);
+        global.create("/global", EPHEMERAL);
+        other.create("/other", EPHEMERAL);
+        ensemble.settle();
+        if (history.equals("an earlier move")) {
+            ensemble.resume(other, 2);
+        }
+        ensemble.network.block(3, 1);
+        ensemble.open(2).create("/missed");
+        if (history.equals("a move")) {
+            ensemble.resume(other, 2);
+        }
+
+        ensemble.kill(history.equals("a restarted leader") ? new long[] {2, 3} : new long[] {3});
+        if (ensemble.server(2).replica == null) {
+            ensemble.start(2);
+        }
+        ensemble.passUntilServing(1);
+
+        assertThat(ensemble.lastSynchronization(1)).startsWith("snap");
+        assertThat(local.isConnected()).isTrue();
+        boolean isKept = history.equals("no move") || history.equals("an earlier move");
+        assertThat(global.closedBecause)
+                .isEqualTo(isKept ? "" : "this server cannot tell whether the session has moved");
+    }
+
+    @Test
+    void zooKeeperFollowerGetsNoLastMove() {
+        ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(true, 10, 100));
+        ensemble.disguiseAsZooKeeper(1);
+        List<Long> receivers = new ArrayList<>();
+        ensemble.onEvent = (server, event) -> {
+            if (event instanceof Event.FromLeader(var _, PeerMessage.LastMove _)) {
+                receivers.add(server.id.value());
+            }
+        };
+
+        ensemble.begin();
+
+        assertThat(ensemble.lastSynchronization(1)).startsWith("snap");
+        assertThat(receivers).containsExactly(2L);
     }
 
     /// Some clients start their xids again on each connection.

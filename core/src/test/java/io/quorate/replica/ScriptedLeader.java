@@ -13,6 +13,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,11 @@ final class ScriptedLeader {
         last = Zxid.max(last, Zxid.startOf(epoch));
         send(new PeerMessage.NewLeader(Zxid.startOf(epoch), ""));
         send(new PeerMessage.UpToDate());
+    }
+
+    void sendSnapshot(Tree tree) {
+        send(new PeerMessage.Snap(tree.zxid()));
+        follower.post(new Event.SnapshotReceived(link, tree));
     }
 
     void breakLink() {

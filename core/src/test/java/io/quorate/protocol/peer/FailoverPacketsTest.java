@@ -53,6 +53,7 @@ class FailoverPacketsTest {
                 Arguments.of(
                         "000003ec ffffffffffffffff 00000010 0000000000000001 0000000000000003 ffffffff",
                         new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(3)))),
+                Arguments.of("000003ed 0000000100000005 ffffffff ffffffff", new PeerMessage.LastMove(Zxid.of(1, 5))),
                 Arguments.of("000003ec ffffffffffffffff 00000000 ffffffff", new PeerMessage.InSync(List.of())));
     }
 

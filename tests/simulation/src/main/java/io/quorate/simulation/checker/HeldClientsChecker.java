@@ -9,16 +9,18 @@ import io.quorate.simulation.world.EnsembleSettings;
 /// replies and watch events on such connections.
 public final class HeldClientsChecker extends CompositeListener {
     private final MoveChecker moves;
+    private final OwnerChecker owners = new OwnerChecker();
 
     /// @param counters counts the covered cases
     public HeldClientsChecker(EnsembleSettings setting, Counters counters) {
         RoleTracker roles = new RoleTracker();
         moves = new MoveChecker(roles, setting.failover().holdsClients() && !setting.standalone(), counters);
-        add(roles, new HoldChecker(roles, setting.failover().maxHoldMillis(), counters), moves);
+        add(roles, new HoldChecker(roles, setting.failover().maxHoldMillis(), counters), moves, owners);
     }
 
     /// Called for each committed txn, in order.
     public void commit(LoggedTxn txn) {
         moves.commit(txn);
+        owners.commit(txn);
     }
 }

@@ -61,7 +61,7 @@ final class SimulatedClient implements RecordedConnection.Listener {
         this.number = number;
         this.world = world;
         this.random = random;
-        int[] ticks = {2, 3, 5, 10, 20};
+        int[] ticks = {2, 3, 5, 10, 10, 20, 20};
         wantedTimeoutMillis = ticks[random.nextInt(ticks.length)] * world.tickMillis();
         timeoutMillis = wantedTimeoutMillis;
         generator = new RequestGenerator(memory, watches, world.extensions(), world.maxDepth());

@@ -30,7 +30,12 @@ record ModelSync(PeerMessage.FromLeader begin, List<LoggedTxn> txns) {
         if (oldest.isAfter(peer) && disk.logHas(peer)) {
             List<LoggedTxn> logged = new ArrayList<>(disk.logAfter(peer));
             logged.removeIf(txn -> txn.zxid().isAfter(last));
-            return new ModelSync(new PeerMessage.Diff(last), logged);
+            // The model applies txns before they are in its log.
+            Zxid end = logged.isEmpty() ? peer : logged.getLast().zxid();
+            if (oldest.isAtMost(end)) {
+                recent.stream().filter(txn -> txn.zxid().isAfter(end)).forEach(logged::add);
+                return new ModelSync(new PeerMessage.Diff(last), logged);
+            }
         }
         return orSnapshot(null, last);
     }

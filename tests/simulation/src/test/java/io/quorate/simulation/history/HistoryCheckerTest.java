@@ -142,6 +142,30 @@ final class HistoryCheckerTest {
     }
 
     @Test
+    void acceptsTheTxnOfAMoveOnlyAfterARequestToResume() {
+        Txn move = new Txn.Failed(ErrorCode.SESSION_MOVED);
+        assertViolates("I-AMBIGUOUS", () -> history.commit(S1, Integer.MIN_VALUE, move));
+        history.connecting(2, S1, ScriptedHistory.zxid(1));
+        assertThatNoException().isThrownBy(() -> history.commit(S1, Integer.MIN_VALUE, move));
+    }
+
+    @Test
+    void findsASecondTxnOfAWriteEvenIfItIsRejected() {
+        history.created(1, S1, 1, "/a");
+        assertViolates("I-AMBIGUOUS", () -> history.commit(S1, 1, new Txn.Failed(ErrorCode.SESSION_MOVED)));
+    }
+
+    @Test
+    void acceptsOnlyRejectedLateCopiesUnderZooKeeper() {
+        history.historyChecker().expectLateCopies();
+        history.openSession(2, S2);
+        history.created(2, S2, 1, "/a");
+        history.changed(2, S2, 2, "/a", 1);
+        history.commit(S2, 1, new Txn.Failed(ErrorCode.SESSION_MOVED));
+        assertViolates("I-AMBIGUOUS", () -> history.setData(S2, 2, "/a", 2));
+    }
+
+    @Test
     void acceptsAWriteThatIsRefusedBecauseItsSessionHasMoved() {
         history.sendCreate(1, 1, "/late");
         history.resume(2, S1, ScriptedHistory.zxid(1));

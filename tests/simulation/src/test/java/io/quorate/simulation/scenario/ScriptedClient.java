@@ -148,6 +148,15 @@ final class ScriptedClient implements RecordedConnection.Listener {
         }
     }
 
+    /// Sends a create that the network delays, and leaves the connection without the server noticing.
+    void abandonWithCreate(String path, long delaySeconds) {
+        RecordedConnection line = Objects.requireNonNull(current, "the client is not connected");
+        line.stall();
+        createAsync(path);
+        line.abandon(TimeUnit.SECONDS.toNanos(delaySeconds), TimeUnit.DAYS.toNanos(1));
+        current = null;
+    }
+
     /// Closes the session.
     void closeSession() {
         call(new Request.Bare(OpCode.CLOSE_SESSION));

@@ -1,0 +1,64 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.LinkId;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// I-NOT-MOVED: a session that has never been resumed does not count as moved, even if its server has a new link to
+/// the leader. Only a write from a former link may be rejected.
+final class OwnerChecker implements SimulationListener {
+    private record WriteId(SessionId session, int xid) {}
+
+    private record Route(ServerId server, LinkId link) {}
+
+    // Never iterated, so hash order cannot affect a run.
+    private final Set<SessionId> resumed = new HashSet<>();
+    private final Map<WriteId, Route> firstRoutes = new HashMap<>();
+    private final Map<ServerId, LinkId> currentLinks = new HashMap<>();
+
+    @Override
+    public void stopped(ServerView server, String why, boolean powerLost) {
+        currentLinks.remove(server.id());
+    }
+
+    @Override
+    public void stepped(ServerView server, Event event, List<Effect> effects) {
+        if (event instanceof Event.ClientHandshake handshake) {
+            resumed.add(handshake.request().session());
+        } else if (event instanceof Event.LeaderConnected(LinkId link)) {
+            currentLinks.put(server.id(), link);
+        }
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.Forward forward)
+                    && !resumed.contains(forward.session())) {
+                firstRoutes.putIfAbsent(new WriteId(forward.session(), forward.cxid()), new Route(server.id(), link));
+            }
+        }
+    }
+
+    void commit(LoggedTxn txn) {
+        SessionId session = txn.header().session();
+        Route route = firstRoutes.get(new WriteId(session, txn.header().cxid()));
+        if (route != null
+                && txn.txn().equals(new Txn.Failed(ErrorCode.SESSION_MOVED))
+                && !resumed.contains(session)
+                && route.link().equals(currentLinks.get(route.server()))) {
+            throw new InvariantViolation(
+                    "I-NOT-MOVED", "%s rejects a write from server %s, which the session never left", txn, route.server());
+        }
+    }
+}

@@ -14,7 +14,7 @@ public final class HeldClientsChecker extends CompositeListener {
     /// @param counters counts the covered cases
     public HeldClientsChecker(EnsembleSettings setting, Counters counters) {
         RoleTracker roles = new RoleTracker();
-        moves = new MoveChecker(roles, setting.failover().holdsClients() && !setting.standalone(), counters);
+        moves = new MoveChecker(setting.failover().holdsClients() && !setting.standalone(), counters);
         add(roles, new HoldChecker(roles, setting.failover().maxHoldMillis(), counters), moves, owners);
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.simulation.checker;
 
+import java.util.ArrayDeque;
+import io.quorate.model.SessionId;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ConnectResponse;
@@ -14,11 +16,9 @@ import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// I-HOLD-SILENT: a server without a leader sends its clients nothing, not even the reply to a ping. Only clients
@@ -27,16 +27,20 @@ import java.util.concurrent.TimeUnit;
 /// I-HOLD-BOUND: a connection is held for at most the configured time, and at most a third of its session timeout
 /// after the leader last learned of the server's sessions. It is not kept if its client has been silent for two
 /// thirds. All times are on the server's clock.
+///
+/// I-REPLY-ONCE: no request of a kept connection is forgotten.
 final class HoldChecker implements SimulationListener {
     /// An accepted connection.
     private static final class Connection {
+        final SessionId session;
         final boolean readOnly;
         final long timeoutNanos;
         final long openedAtNanos;
-        final Set<Integer> unansweredWrites = new HashSet<>();
+        final ArrayDeque<Event.ClientRequest> unanswered = new ArrayDeque<>();
         long lastRequestNanos;
 
         Connection(ConnectResponse response, long nowNanos) {
+            session = response.session();
             readOnly = response.readOnly();
             timeoutNanos = TimeUnit.MILLISECONDS.toNanos(response.timeoutMillis());
             openedAtNanos = nowNanos;
@@ -99,24 +103,29 @@ final class HoldChecker implements SimulationListener {
         }
         if (!served && roles.now(id).serving()) {
             checkKept(id, tracked);
+            if (!roles.now(id).isLeading()) {
+                checkContinued(id, tracked, effects);
+            }
         } else if (!served && event instanceof Event.Tick) {
             checkDeadlines(id, tracked);
         }
     }
 
-    private static void onEvent(Tracked tracked, Event event) {
+    private void onEvent(Tracked tracked, Event event) {
         if (event instanceof Event.Tick(long nowNanos, long _)) {
             tracked.nowNanos = nowNanos;
         } else if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
             tracked.connections.remove(connection);
         } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info)) {
             tracked.leaderIsZooKeeper = info.failover() == null;
-        } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request)) {
-            Connection connection = tracked.connections.get(id);
+        } else if (event instanceof Event.SnapshotReceived && !tracked.connections.isEmpty()) {
+            counters.count("hold: snapshot received");
+        } else if (event instanceof Event.ClientRequest received) {
+            Connection connection = tracked.connections.get(received.connection());
             if (connection != null) {
                 connection.lastRequestNanos = tracked.nowNanos;
-                if (request.op().kind() == OpCode.Kind.WRITE && !(request instanceof Request.Malformed)) {
-                    connection.unansweredWrites.add(xid);
+                if (received.xid() > 0) {
+                    connection.unanswered.add(received);
                 }
             }
         }
@@ -136,11 +145,16 @@ final class HoldChecker implements SimulationListener {
             throw new InvariantViolation(
                     "I-HOLD-SILENT", "server %s has no leader, but sends %s on connection %s", server, message, id);
         }
-        if (message instanceof ServerMessage.Reply reply
-                && connection.unansweredWrites.remove(reply.xid())
-                && !roles.before(server).serving()) {
-            counters.count("hold: writes answered from the new history");
+        if (message instanceof ServerMessage.Reply reply && reply.xid() > 0) {
+            Event.ClientRequest answered = connection.unanswered.poll();
+            if (answered != null && isWrite(answered.request()) && !roles.before(server).serving()) {
+                counters.count("hold: writes answered from the new history");
+            }
         }
+    }
+
+    private static boolean isWrite(Request request) {
+        return request.op().kind() == OpCode.Kind.WRITE && !(request instanceof Request.Malformed);
     }
 
     private static boolean beginsBroadcast(Effect effect) {
@@ -180,6 +194,23 @@ final class HoldChecker implements SimulationListener {
                         deadlineNanos);
             }
         });
+    }
+
+    /// The oldest unanswered request of a kept connection waits for the leader, so the leader must get it now.
+    private static void checkContinued(ServerId server, Tracked tracked, List<Effect> effects) {
+        for (Connection connection : tracked.connections.values()) {
+            Event.ClientRequest oldest = connection.unanswered.peek();
+            if (oldest != null && effects.stream().noneMatch(effect -> forwards(effect, connection.session, oldest.xid()))) {
+                throw new InvariantViolation(
+                        "I-REPLY-ONCE", "server %s ends its hold, but neither answers nor forwards %s", server, oldest);
+            }
+        }
+    }
+
+    private static boolean forwards(Effect effect, SessionId session, int xid) {
+        return effect instanceof Effect.SendToPeer(var _, PeerMessage.Forward forward)
+                && forward.session().equals(session)
+                && forward.cxid() == xid;
     }
 
     private static void checkKept(ServerId server, Tracked tracked) {

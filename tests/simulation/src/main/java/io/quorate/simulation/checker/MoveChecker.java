@@ -29,20 +29,12 @@ import org.jspecify.annotations.Nullable;
 /// I-MOVE-LOGGED: under a Quorate leader, a session resumes on another server only after a txn for the move is
 /// committed.
 ///
-/// I-MOVED: from then on, no write of an older connection succeeds, in any epoch. The only exception is a write that
-/// arrives after its server got a snapshot in place of the move's txn. A move that ZooKeeper grants promises less, and
-/// is left to the history checker: no write of an older connection follows a write of a newer one.
+/// I-MOVED: from then on, no write of an older connection succeeds, in any epoch. A move that ZooKeeper grants
+/// promises less, and is left to the history checker: no write of an older connection follows one of a newer.
 ///
 /// Connection ids grow in the order in which clients connect.
 final class MoveChecker implements SimulationListener {
     private static final int MOVE_XID = Integer.MIN_VALUE;
-
-    /// The txns that a server never saw, because it got a snapshot.
-    private record Gap(Zxid after, Zxid upTo) {
-        boolean contains(Zxid zxid) {
-            return zxid.isAfter(after) && zxid.isAtMost(upTo);
-        }
-    }
 
     /// An accepted connection.
     private static final class Connection {
@@ -53,14 +45,9 @@ final class MoveChecker implements SimulationListener {
         /// The server had applied at least this txn when it accepted the connection.
         final Zxid acceptedAfter;
 
-        final List<Gap> gaps = new ArrayList<>();
-
         /// The first newer connection that was accepted under a Quorate leader.
         @Nullable
         Connection successor;
-
-        /// The newest move's txn when the successor was accepted.
-        Zxid leftBy = Zxid.ZERO;
 
         Connection(ServerId server, ConnectionId id, Session session, Zxid acceptedAfter) {
             this.server = server;
@@ -70,14 +57,13 @@ final class MoveChecker implements SimulationListener {
         }
     }
 
-    /// @param knownGaps how many gaps the connection had when the write arrived
-    private record Write(Connection connection, int knownGaps) {}
-
     private static final class Session {
         /// The connections without a successor.
         final List<Connection> current = new ArrayList<>();
 
-        final Map<Integer, Write> writes = new HashMap<>();
+        /// The connection of each write, by xid.
+        final Map<Integer, Connection> writers = new HashMap<>();
+
         boolean global;
         Zxid lastMove = Zxid.ZERO;
 
@@ -90,14 +76,10 @@ final class MoveChecker implements SimulationListener {
         final Map<ConnectionId, Connection> connections = new HashMap<>();
         Zxid applied = Zxid.ZERO;
 
-        /// The last txn that the server applied while it served.
-        Zxid served = Zxid.ZERO;
-
         @Nullable
         ServerId leader;
     }
 
-    private final RoleTracker roles;
     private final boolean logsMoves;
     private final Counters counters;
 
@@ -107,8 +89,7 @@ final class MoveChecker implements SimulationListener {
     private final Set<ServerId> zooKeepers = new HashSet<>();
 
     /// @param logsMoves whether Quorate's leaders are configured to log moves
-    MoveChecker(RoleTracker roles, boolean logsMoves, Counters counters) {
-        this.roles = roles;
+    MoveChecker(boolean logsMoves, Counters counters) {
         this.logsMoves = logsMoves;
         this.counters = counters;
     }
@@ -140,21 +121,15 @@ final class MoveChecker implements SimulationListener {
             }
         }
         tracked.applied = server.tree().zxid();
-        if (roles.now(server.id()).serving()) {
-            tracked.served = tracked.applied;
-        }
     }
 
     private static void onEvent(Tracked tracked, Event event) {
         if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
             tracked.connections.remove(connection);
-        } else if (event instanceof Event.SnapshotReceived(var _, var tree)) {
-            Gap gap = new Gap(tracked.served, tree.zxid());
-            tracked.connections.values().forEach(connection -> connection.gaps.add(gap));
         } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request)) {
             Connection connection = tracked.connections.get(id);
             if (connection != null && request.op().kind() == OpCode.Kind.WRITE) {
-                connection.session.writes.put(xid, new Write(connection, connection.gaps.size()));
+                connection.session.writers.put(xid, connection);
             }
         }
     }
@@ -173,7 +148,6 @@ final class MoveChecker implements SimulationListener {
                 if (older.id.value() < id.value()) {
                     checkLogged(response.session(), older, accepted);
                     older.successor = accepted;
-                    older.leftBy = session.lastMove;
                 }
             }
             session.current.removeIf(older -> older.successor != null);
@@ -203,15 +177,15 @@ final class MoveChecker implements SimulationListener {
 
     void commit(LoggedTxn txn) {
         Session session = session(txn.header().session());
-        Write write = session.writes.get(txn.header().cxid());
+        Connection writer = session.writers.get(txn.header().cxid());
         if (txn.txn() instanceof Txn.CreateSession) {
             session.global = true;
         } else if (txn.header().cxid() == MOVE_XID && txn.txn().equals(new Txn.Failed(ErrorCode.SESSION_MOVED))) {
             counters.count("session move committed");
             session.lastMove = txn.zxid();
             session.hasUnloggedMove = false;
-        } else if (write != null && changesZnodes(txn.txn())) {
-            checkNotLeft(txn, write);
+        } else if (writer != null && changesZnodes(txn.txn())) {
+            checkNotLeft(txn, writer);
         }
     }
 
@@ -222,13 +196,9 @@ final class MoveChecker implements SimulationListener {
                         && members.stream().noneMatch(Txn.Failed.class::isInstance));
     }
 
-    private void checkNotLeft(LoggedTxn txn, Write write) {
-        Connection connection = write.connection();
+    private static void checkNotLeft(LoggedTxn txn, Connection connection) {
         Connection successor = connection.successor;
-        if (successor == null) {
-            return;
-        }
-        if (connection.gaps.stream().limit(write.knownGaps()).noneMatch(gap -> gap.contains(connection.leftBy))) {
+        if (successor != null) {
             throw new InvariantViolation(
                     "I-MOVED",
                     "%s succeeds through connection %s at server %s, after server %s has accepted connection %s",
@@ -238,6 +208,5 @@ final class MoveChecker implements SimulationListener {
                     successor.server,
                     successor.id);
         }
-        counters.count("write after a move that a snapshot hid");
     }
 }

@@ -15,7 +15,8 @@ final class ClientLoad {
             ActionType.FREEZE,
             ActionType.CUT,
             ActionType.PARTITION,
-            ActionType.BREAK);
+            ActionType.BREAK,
+            ActionType.BREAK_LEADER_LINK);
 
     /// About the duration of an election.
     private static final int ELECTION_MILLIS = 300;
@@ -25,6 +26,12 @@ final class ClientLoad {
 
     private static final int MAX_BROKEN_LINKS = 16;
 
+    /// With more txns between two snapshots, a short absence does not reach past the leader's log.
+    private static final int SMALL_SNAP_COUNT = 10;
+
+    private static final int PIPELINES_DURING_ABSENCE = 30;
+    private static final int RETAINED_SNAPSHOTS = 3;
+
     private ClientLoad() {}
 
     static void addAroundFaults(PlanBuilder builder, RandomGenerator random) {
@@ -33,12 +40,48 @@ final class ClientLoad {
         }
         // In every other storm, learners lose their link and return to the same leader.
         for (int left = random.nextBoolean() ? random.nextInt(MAX_BROKEN_LINKS) : 0; left > 0; left--) {
-            int learner = 1 + random.nextInt(builder.setting().machines());
-            builder.add(random.nextLong(builder.millis()), ActionType.BREAK, 0, learner, 0);
+            breakLink(builder, random);
         }
         builder.actions().stream()
                 .filter(action -> SUDDEN_FAULTS.contains(action.actionType()))
                 .forEach(fault -> addAround(fault.atMillis(), builder, random));
+    }
+
+    private static void breakLink(PlanBuilder builder, RandomGenerator random) {
+        int learner = 1 + random.nextInt(builder.setting().machines());
+        long atMillis = random.nextLong(builder.millis());
+        builder.add(atMillis, ActionType.BREAK_LEADER_LINK, learner);
+        if (builder.setting().snapCount() <= SMALL_SNAP_COUNT && random.nextBoolean()) {
+            forceSnapshot(builder, learner, atMillis, random);
+        } else if (random.nextBoolean()) {
+            delayCommits(builder, learner, atMillis);
+        }
+    }
+
+    /// The other disks are slow, so writes from the former link are still uncommitted when the learner is back.
+    private static void delayCommits(PlanBuilder builder, int learner, long atMillis) {
+        EnsembleSettings setting = builder.setting();
+        long factor = 2 + TimeUnit.MILLISECONDS.toMicros(setting.tickMillis()) / 4 / setting.flushMicros();
+        for (int server = 1; server <= setting.machines(); server++) {
+            if (server != learner) {
+                builder.add(Math.max(0, atMillis - setting.tickMillis() / 2), ActionType.SLOW_DISK, server, factor);
+                builder.add(atMillis + setting.tickMillis() / 2, ActionType.REPAIR_DISK, server);
+            }
+        }
+    }
+
+    /// The learner is paused while the leader commits many txns, perhaps a move among them, and purges its log.
+    private static void forceSnapshot(PlanBuilder builder, int learner, long atMillis, RandomGenerator random) {
+        int pauseMillis = builder.setting().tickMillis() / 2;
+        builder.add(atMillis, ActionType.FREEZE, learner, pauseMillis);
+        if (random.nextBoolean()) {
+            builder.add(atMillis, ActionType.ABANDON, 1 + random.nextInt(builder.clients()), random.nextLong());
+        }
+        for (int i = 0; i < PIPELINES_DURING_ABSENCE; i++) {
+            int client = 1 + random.nextInt(builder.clients());
+            builder.add(atMillis + random.nextInt(pauseMillis), ActionType.PIPELINE, client, random.nextLong());
+        }
+        builder.add(atMillis + pauseMillis - 1, ActionType.PURGE, 0, RETAINED_SNAPSHOTS);
     }
 
     private static void addAround(long faultMillis, PlanBuilder builder, RandomGenerator random) {

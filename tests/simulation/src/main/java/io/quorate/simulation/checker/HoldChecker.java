@@ -1,9 +1,8 @@
 package io.quorate.simulation.checker;
 
-import java.util.ArrayDeque;
-import io.quorate.model.SessionId;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
@@ -15,6 +14,7 @@ import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,7 +147,9 @@ final class HoldChecker implements SimulationListener {
         }
         if (message instanceof ServerMessage.Reply reply && reply.xid() > 0) {
             Event.ClientRequest answered = connection.unanswered.poll();
-            if (answered != null && isWrite(answered.request()) && !roles.before(server).serving()) {
+            if (answered != null
+                    && isWrite(answered.request())
+                    && !roles.before(server).serving()) {
                 counters.count("hold: writes answered from the new history");
             }
         }
@@ -200,7 +202,8 @@ final class HoldChecker implements SimulationListener {
     private static void checkContinued(ServerId server, Tracked tracked, List<Effect> effects) {
         for (Connection connection : tracked.connections.values()) {
             Event.ClientRequest oldest = connection.unanswered.peek();
-            if (oldest != null && effects.stream().noneMatch(effect -> forwards(effect, connection.session, oldest.xid()))) {
+            if (oldest != null
+                    && effects.stream().noneMatch(effect -> forwards(effect, connection.session, oldest.xid()))) {
                 throw new InvariantViolation(
                         "I-REPLY-ONCE", "server %s ends its hold, but neither answers nor forwards %s", server, oldest);
             }

@@ -58,7 +58,10 @@ final class OwnerChecker implements SimulationListener {
                 && !resumed.contains(session)
                 && route.link().equals(currentLinks.get(route.server()))) {
             throw new InvariantViolation(
-                    "I-NOT-MOVED", "%s rejects a write from server %s, which the session never left", txn, route.server());
+                    "I-NOT-MOVED",
+                    "%s rejects a write from server %s, which the session never left",
+                    txn,
+                    route.server());
         }
     }
 }

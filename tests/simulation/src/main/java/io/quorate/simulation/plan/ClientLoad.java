@@ -24,10 +24,10 @@ final class ClientLoad {
     /// A write crosses the network this often until a follower has its commit.
     private static final int HOPS = 5;
 
-    private static final int MAX_BROKEN_LINKS = 16;
+    private static final int MAX_BROKEN_LINKS = 40;
 
-    /// With more txns between two snapshots, a short absence does not reach past the leader's log.
-    private static final int SMALL_SNAP_COUNT = 10;
+    /// With more txns in a log file or in the cache, the leader can answer a short absence with a DIFF.
+    private static final int FEW_TXNS = 30;
 
     private static final int PIPELINES_DURING_ABSENCE = 30;
     private static final int RETAINED_SNAPSHOTS = 3;
@@ -42,6 +42,12 @@ final class ClientLoad {
         for (int left = random.nextBoolean() ? random.nextInt(MAX_BROKEN_LINKS) : 0; left > 0; left--) {
             breakLink(builder, random);
         }
+        EnsembleSettings setting = builder.setting();
+        if (setting.snapCount() <= FEW_TXNS && setting.recentTxns() <= FEW_TXNS) {
+            for (int i = 0; i < 2 * setting.machines(); i++) {
+                forceSnapshot(builder, 1 + i % setting.machines(), random.nextLong(builder.millis()), random);
+            }
+        }
         builder.actions().stream()
                 .filter(action -> SUDDEN_FAULTS.contains(action.actionType()))
                 .forEach(fault -> addAround(fault.atMillis(), builder, random));
@@ -51,9 +57,7 @@ final class ClientLoad {
         int learner = 1 + random.nextInt(builder.setting().machines());
         long atMillis = random.nextLong(builder.millis());
         builder.add(atMillis, ActionType.BREAK_LEADER_LINK, learner);
-        if (builder.setting().snapCount() <= SMALL_SNAP_COUNT && random.nextBoolean()) {
-            forceSnapshot(builder, learner, atMillis, random);
-        } else if (random.nextBoolean()) {
+        if (random.nextBoolean()) {
             delayCommits(builder, learner, atMillis);
         }
     }
@@ -73,6 +77,7 @@ final class ClientLoad {
     /// The learner is paused while the leader commits many txns, perhaps a move among them, and purges its log.
     private static void forceSnapshot(PlanBuilder builder, int learner, long atMillis, RandomGenerator random) {
         int pauseMillis = builder.setting().tickMillis() / 2;
+        builder.add(atMillis, ActionType.BREAK_LEADER_LINK, learner);
         builder.add(atMillis, ActionType.FREEZE, learner, pauseMillis);
         if (random.nextBoolean()) {
             builder.add(atMillis, ActionType.ABANDON, 1 + random.nextInt(builder.clients()), random.nextLong());

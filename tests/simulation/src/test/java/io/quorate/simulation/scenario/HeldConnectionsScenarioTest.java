@@ -95,7 +95,8 @@ class HeldConnectionsScenarioTest {
         scenario.pass(1);
         scenario.heal();
         scenario.awaitServing(server);
-        scenario.until("the held write is committed", () -> scenario.tree(server).find("/held") != null);
+        scenario.until(
+                "the held write is committed", () -> scenario.tree(server).find("/held") != null);
         Match.Latch closed = scenario.watch(server, Match.emits(Effect.CloseConnection.class));
         // More than two thirds of the timeout have then passed since the request, but less since its release.
         scenario.passMillis(12_400);

@@ -10,6 +10,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,7 +109,8 @@ final class EnsembleCommandsTest {
     @Test
     void theLeaderChangesForThoseWhoMayChangeIt() throws Exception {
         Path token = Files.writeString(directory.resolve("token"), "secret\n");
-        try (ThreeServers servers = new ThreeServers(directory, SETTINGS + "admin.tokenPath=" + token + "\n")
+        try (ThreeServers servers = new ThreeServers(
+                        directory, SETTINGS + "console.changes=true\nadmin.tokenPath=" + token + "\n")
                 .withDefaultAccess()
                 .start()) {
             String all = servers.connectString();
@@ -144,6 +149,12 @@ final class EnsembleCommandsTest {
             assertThat(leader(port, first, "--config", config).refused())
                     .startsWith("Not allowed: ")
                     .contains("--auth USER:PASSWORD");
+            int console = servers.adminPort(next);
+            assertThat(inConsole(console, next, "x-quorate-console", "1")).isEqualTo(403);
+            assertThat(inConsole(console, next, "authorization", "digest alice:wonder"))
+                    .isEqualTo(403);
+            assertThat(inConsole(console, next, "x-quorate-console", "1", "authorization", "digest alice:wonder"))
+                    .isEqualTo(200);
             servers.stop(6 - first - next);
             assertThat(leader(port, 6 - first - next, "--config", config, "--auth", "alice:wonder")
                             .refused())
@@ -151,6 +162,20 @@ final class EnsembleCommandsTest {
             untilItSays(
                     "exit 0: Server " + first + " is the leader now",
                     () -> leader(port, first, "--config", config, "--auth", "alice:wonder"));
+        }
+    }
+
+    /// Sends what the console's button does, with these headers, and returns the status.
+    private static int inConsole(int adminPort, int server, String... headers) throws Exception {
+        URI url = URI.create("http://127.0.0.1:" + adminPort + "/console/api/leader?server=" + server);
+        HttpRequest request = HttpRequest.newBuilder(url)
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("cookie", "quorate-token=secret")
+                .headers(headers)
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
         }
     }
 

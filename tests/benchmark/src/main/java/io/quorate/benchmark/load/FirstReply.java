@@ -13,10 +13,16 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Retries a request at servers that are starting or electing a leader, until one of them replies.
 public final class FirstReply {
-    /// The reply timeout is short, because a server may lose a request when it changes its role.
-    private static final Load.Timeouts SHORT_TIMEOUTS = new Load.Timeouts(10_000, 300);
+    /// The reply timeout of a client, and its shortest pause between two attempts.
+    private record Pace(int replyTimeoutMillis, int pauseMillis) {}
 
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    /// The reply timeout is short, because a server may lose a request when it changes its role.
+    private static final Pace QUICK = new Pace(300, 1);
+
+    /// For a server that holds requests during an election: a short timeout would discard those about to succeed.
+    private static final Pace PATIENT = new Pace(10_000, 50);
+
+    private static final int SESSION_MILLIS = 10_000;
 
     /// The pause grows to a hundredth of the time waited. ZooKeeper logs a stack trace for each connection while it
     /// loads its data, which would slow down the start that is measured.
@@ -29,17 +35,17 @@ public final class FirstReply {
 
     /// Returns when one of the servers has opened a session and answered a read.
     public static void toRead(List<Endpoint> servers) throws LoadFailure {
-        await(servers, new Request.Watchable(OpCode.EXISTS, "/", false));
+        await(servers, new Request.Watchable(OpCode.EXISTS, "/", false), List.of(QUICK));
     }
 
     /// Returns when one of the servers has opened a session and acknowledged a write.
     public static void toWrite(List<Endpoint> servers) throws LoadFailure {
-        await(servers, new Request.SetData("/", new byte[1], -1));
+        await(servers, new Request.SetData("/", new byte[1], -1), List.of(QUICK, PATIENT));
     }
 
-    private static void await(List<Endpoint> servers, Request request) throws LoadFailure {
+    private static void await(List<Endpoint> servers, Request request, List<Pace> paces) throws LoadFailure {
         List<Callable<Boolean>> attempts = servers.stream()
-                .map(server -> (Callable<Boolean>) () -> retry(server, request))
+                .flatMap(server -> paces.stream().map(pace -> (Callable<Boolean>) () -> retry(server, request, pace)))
                 .toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.invokeAny(attempts, TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -52,11 +58,13 @@ public final class FirstReply {
     }
 
     /// Retries until the request succeeds, or the thread is interrupted because another server has replied.
-    private static boolean retry(Endpoint server, Request request) {
+    private static boolean retry(Endpoint server, Request request, Pace pace) {
+        var timeouts = new Load.Timeouts(SESSION_MILLIS, pace.replyTimeoutMillis());
+        long pauseNanos = TimeUnit.MILLISECONDS.toNanos(pace.pauseMillis());
         var buffers = Connection.Buffers.small();
         long begin = System.nanoTime();
         while (!Thread.interrupted()) {
-            try (Load load = Load.connect(List.of(server), 1, SHORT_TIMEOUTS, buffers)) {
+            try (Load load = Load.connect(List.of(server), 1, timeouts, buffers)) {
                 List<Script> once = List.of(Script.of(request));
                 if (load.run(once, 1, Load.UNTIL_EXHAUSTED).errorCount() == 0) {
                     return true;
@@ -64,7 +72,7 @@ public final class FirstReply {
             } catch (IOException e) {
                 // The server is not ready yet.
             }
-            LockSupport.parkNanos(Math.max(PAUSE_NANOS, (System.nanoTime() - begin) / PAUSES_PER_WAIT));
+            LockSupport.parkNanos(Math.max(pauseNanos, (System.nanoTime() - begin) / PAUSES_PER_WAIT));
         }
         return false;
     }

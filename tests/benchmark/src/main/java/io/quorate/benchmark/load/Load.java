@@ -152,6 +152,8 @@ public final class Load implements AutoCloseable {
             if (some) {
                 lastReply = now;
                 serve(inFlight, now - begin >= sendNanos);
+            } else if (Thread.currentThread().isInterrupted()) {
+                throw new LoadFailure("interrupted");
             } else if (now - lastReply > TimeUnit.MILLISECONDS.toNanos(replyTimeoutMillis)) {
                 long waiting = connections.stream().filter(Connection::busy).count();
                 throw new LoadFailure("no server has answered for " + replyTimeoutMillis + " ms, and " + waiting

@@ -75,11 +75,10 @@ final class DiskLag {
                                 && lagNanos >= MIN_LAG_FACTOR * learner.ackLatencyNanos());
     }
 
-    /// If all disks stall together, nothing is committed, and another leader would not help.
+    /// If all disks stall together, or are all very slow, another leader would not help.
     boolean isStalled() {
-        return awaited != null
-                && disk.isTooSlowToLead()
-                && clock.nowNanos() - committedAtNanos >= settings.heartbeatNanos();
+        long lagNanos = clock.nowNanos() - committedAtNanos;
+        return awaited != null && disk.isTooSlowToLead() && lagNanos >= settings.heartbeatNanos() && isLate(lagNanos);
     }
 
     boolean isSlow() {

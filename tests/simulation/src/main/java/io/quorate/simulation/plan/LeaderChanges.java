@@ -11,6 +11,9 @@ final class LeaderChanges {
     private static final int SLOW_FLUSH_MICROS = 200_000;
     private static final int WRITES_ON_SLOW_DISK = 60;
 
+    /// Enough for most elections.
+    private static final int ELECTION_MILLIS = 400;
+
     private static final List<CrashPoint> POINTS = List.of(
             CrashPoint.HAND_OVER,
             CrashPoint.HAND_OVER,
@@ -84,6 +87,24 @@ final class LeaderChanges {
         operateAround(builder, at);
         builder.add(
                 at, ActionType.FREEZE, 0, builder.random().nextBoolean() ? builder.millis(3) : builder.faultDuration());
+    }
+
+    /// The leader's whole machine is suspended until another server leads. It then finds syncs from its clients, but
+    /// no sign that it was replaced.
+    static void suspendLeader(PlanBuilder builder, long at) {
+        long replaced = at + builder.setting().failover().leaderTimeoutMillis();
+        long resumed = replaced + ELECTION_MILLIS + builder.random().nextInt(2 * ELECTION_MILLIS);
+        builder.add(at, ActionType.PARTITION, 0);
+        builder.add(at, ActionType.FREEZE, 0, resumed - at);
+        int writer = builder.anyClient();
+        for (int i = 0; i < 6; i++) {
+            long atMillis = builder.random().nextLong(at, resumed);
+            builder.add(atMillis, ActionType.OPERATE, writer, builder.random().nextLong());
+        }
+        for (int client = 1; client <= builder.clients(); client++) {
+            builder.add(resumed, ActionType.SYNC, client);
+        }
+        builder.add(resumed + builder.millis(2), ActionType.HEAL);
     }
 
     /// Requests that are in flight at that time.

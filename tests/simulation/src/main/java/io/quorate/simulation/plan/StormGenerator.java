@@ -78,7 +78,9 @@ public final class StormGenerator {
             LeaderChanges::crashDuringHandOver,
             LeaderChanges::crashDuringHandOver,
             LeaderChanges::slowLeaderDisk,
-            LeaderChanges::freezeLeader);
+            LeaderChanges::freezeLeader,
+            LeaderChanges::suspendLeader,
+            LeaderChanges::suspendLeader);
 
     /// The typical size of the state when clients write large znodes.
     private static final long LARGE_STATE_BYTES = 160_000;

@@ -51,6 +51,7 @@ final class PeerSeeds {
         seeds.add("info-failover", packet(17, EPOCH_START, failover));
         seeds.add("hand-over", packet(1001, NO_ZXID, longs(2)));
         seeds.add("hand-over-refused", packet(1003, NO_ZXID, "server 2 is not in sync".getBytes(UTF_8)));
+        seeds.add("last-move", packet(1005, zxid, null));
         seeds.add("in-sync", packet(1004, NO_ZXID, longs(1, 2, 3)));
     }
 

@@ -3,6 +3,7 @@ package io.quorate.launch;
 import io.quorate.command.CommandException;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -11,6 +12,8 @@ import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
@@ -20,8 +23,9 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// Runs three servers in this process: they elect a leader, serve a few thousand requests and stop, and one of them
-/// restarts. The JVM stores what it learns from that (`-XX:AOTCacheOutput`), so that later servers start faster.
+/// Runs three servers in this process: they elect a leader, serve a few thousand requests, change the leader and
+/// stop, and one of them restarts. The JVM stores what it learns from that (`-XX:AOTCacheOutput`), so that later
+/// servers start faster, and do not load classes while their clients wait for a leader.
 @Command(
         name = "rehearse",
         hidden = true,
@@ -67,6 +71,7 @@ public final class RehearseCommand implements Callable<Integer> {
                 useShell(servers.getFirst());
             }
             fill(servers.getFirst());
+            stopLeaderUnderLoad(servers);
         } finally {
             servers.forEach(Server::close);
         }
@@ -139,6 +144,23 @@ public final class RehearseCommand implements Callable<Integer> {
             }
             session.ask(List.of(new Request.Bare(OpCode.CLOSE_SESSION)));
         }
+    }
+
+    private static void stopLeaderUnderLoad(List<Server> servers) throws InterruptedException {
+        List<Server> leaderLast = servers.stream()
+                .sorted(Comparator.comparing(server -> server.status().state() == ServerState.LEADING))
+                .toList();
+        List<Request> writes = Collections.nCopies(AT_ONCE, new Request.SetData("/many", new byte[100], -1));
+        Thread stop = new Thread(leaderLast.getLast()::close, "stop-leader");
+        try (var session = new WarmUpSession(leaderLast.getFirst().clientPort())) {
+            stop.start();
+            while (stop.isAlive()) {
+                session.ask(writes);
+            }
+        } catch (IOException ignored) {
+            // A very slow machine may not find the next leader in time. The cache is still useful.
+        }
+        stop.join();
     }
 
     /// Sends frequent commands to the shell.

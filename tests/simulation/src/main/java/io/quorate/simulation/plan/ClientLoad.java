@@ -27,10 +27,13 @@ final class ClientLoad {
     private static final int MAX_BROKEN_LINKS = 40;
 
     /// With more txns in a log file or in the cache, the leader can answer a short absence with a DIFF.
-    private static final int FEW_TXNS = 30;
+    private static final int FEW_TXNS = 40;
 
-    private static final int PIPELINES_DURING_ABSENCE = 30;
-    private static final int RETAINED_SNAPSHOTS = 3;
+    /// Usually enough for two snapshots of the leader, after which it can purge the learner's last txn.
+    private static final int ABSENCE_MILLIS = 5000;
+
+    private static final int PIPELINES_DURING_ABSENCE = 24;
+    private static final int RETAINED_SNAPSHOTS = 1;
 
     private ClientLoad() {}
 
@@ -43,7 +46,8 @@ final class ClientLoad {
             breakLink(builder, random);
         }
         EnsembleSettings setting = builder.setting();
-        if (setting.snapCount() <= FEW_TXNS && setting.recentTxns() <= FEW_TXNS) {
+        boolean sessionsLast = setting.maxSessionTimeoutMillis() / 3 > ABSENCE_MILLIS;
+        if (sessionsLast && setting.snapCount() <= FEW_TXNS && setting.recentTxns() <= FEW_TXNS) {
             for (int i = 0; i < 2 * setting.machines(); i++) {
                 forceSnapshot(builder, 1 + i % setting.machines(), random.nextLong(builder.millis()), random);
             }
@@ -76,17 +80,16 @@ final class ClientLoad {
 
     /// The learner is paused while the leader commits many txns, perhaps a move among them, and purges its log.
     private static void forceSnapshot(PlanBuilder builder, int learner, long atMillis, RandomGenerator random) {
-        int pauseMillis = builder.setting().tickMillis() / 2;
         builder.add(atMillis, ActionType.BREAK_LEADER_LINK, learner);
-        builder.add(atMillis, ActionType.FREEZE, learner, pauseMillis);
+        builder.add(atMillis, ActionType.FREEZE, learner, ABSENCE_MILLIS);
         if (random.nextBoolean()) {
             builder.add(atMillis, ActionType.ABANDON, 1 + random.nextInt(builder.clients()), random.nextLong());
         }
         for (int i = 0; i < PIPELINES_DURING_ABSENCE; i++) {
             int client = 1 + random.nextInt(builder.clients());
-            builder.add(atMillis + random.nextInt(pauseMillis), ActionType.PIPELINE, client, random.nextLong());
+            builder.add(atMillis + random.nextInt(ABSENCE_MILLIS), ActionType.PIPELINE, client, random.nextLong());
         }
-        builder.add(atMillis + pauseMillis - 1, ActionType.PURGE, 0, RETAINED_SNAPSHOTS);
+        builder.add(atMillis + ABSENCE_MILLIS - 1, ActionType.PURGE, 0, RETAINED_SNAPSHOTS);
     }
 
     private static void addAround(long faultMillis, PlanBuilder builder, RandomGenerator random) {

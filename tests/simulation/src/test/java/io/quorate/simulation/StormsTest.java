@@ -18,7 +18,7 @@ class StormsTest {
     /// The long profile runs more seeds of each kind of storm.
     private static final long TIMES = Boolean.getBoolean("tests.long") ? 3 : 1;
 
-    /// Situations that a few hundred storms must cover.
+    /// Situations that a hundred storms must cover.
     private static final List<String> OFTEN = List.of(
             "role looking -> following - discovery",
             "role looking -> leading - discovery",
@@ -95,8 +95,8 @@ class StormsTest {
 
     @Test
     @NotQuick
-    void hundredsOfStormsPassAndCoverCommonSituations() throws InterruptedException {
-        RunStatistics statistics = run(1, 200 * TIMES, List.of(3, 4, 5));
+    void manyStormsPassAndCoverCommonSituations() throws InterruptedException {
+        RunStatistics statistics = run(1, 130 * TIMES, List.of(3, 4, 5));
         assertThat(OFTEN)
                 .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
     }

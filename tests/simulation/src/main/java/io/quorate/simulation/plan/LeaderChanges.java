@@ -96,15 +96,34 @@ final class LeaderChanges {
         long resumed = replaced + ELECTION_MILLIS + builder.random().nextInt(2 * ELECTION_MILLIS);
         builder.add(at, ActionType.PARTITION, 0);
         builder.add(at, ActionType.FREEZE, 0, resumed - at);
+        writeThenSync(builder, at, resumed);
+        builder.add(resumed + builder.millis(2), ActionType.HEAL);
+    }
+
+    /// The followers' packets are delayed while the leader hands over. It gets syncs when the successor already
+    /// commits, and then the replies to its earlier pings.
+    static void unnoticedHandOver(PlanBuilder builder, long at) {
+        for (int server = 1; server <= builder.setting().machines(); server++) {
+            builder.add(at, ActionType.CUT, server, 0);
+        }
+        int timeoutMillis = builder.setting().failover().leaderTimeoutMillis();
+        long request =
+                at + (timeoutMillis > 0 ? timeoutMillis / 3 : builder.setting().tickMillis() / 2);
+        builder.add(request, ActionType.HAND_OVER, 0, 0);
+        writeThenSync(builder, request, request + ELECTION_MILLIS);
+        builder.add(request + ELECTION_MILLIS + 1 + builder.random().nextInt(100), ActionType.HEAL);
+    }
+
+    /// One client is busy until `end`, and then all send a sync.
+    private static void writeThenSync(PlanBuilder builder, long begin, long end) {
         int writer = builder.anyClient();
         for (int i = 0; i < 6; i++) {
-            long atMillis = builder.random().nextLong(at, resumed);
+            long atMillis = builder.random().nextLong(begin, end);
             builder.add(atMillis, ActionType.OPERATE, writer, builder.random().nextLong());
         }
         for (int client = 1; client <= builder.clients(); client++) {
-            builder.add(resumed, ActionType.SYNC, client);
+            builder.add(end, ActionType.SYNC, client);
         }
-        builder.add(resumed + builder.millis(2), ActionType.HEAL);
     }
 
     /// Requests that are in flight at that time.

@@ -80,7 +80,8 @@ public final class StormGenerator {
             LeaderChanges::slowLeaderDisk,
             LeaderChanges::freezeLeader,
             LeaderChanges::suspendLeader,
-            LeaderChanges::suspendLeader);
+            LeaderChanges::unnoticedHandOver,
+            LeaderChanges::unnoticedHandOver);
 
     /// The typical size of the state when clients write large znodes.
     private static final long LARGE_STATE_BYTES = 160_000;

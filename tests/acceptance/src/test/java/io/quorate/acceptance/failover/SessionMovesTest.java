@@ -4,18 +4,19 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Stalls;
 import io.quorate.acceptance.Worker;
-import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.TcpProxy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -57,30 +58,30 @@ final class SessionMovesTest {
         TcpProxy toQuorate = testbed.closing(TcpProxy.to(ensemble.member(1).clientPort()));
         TcpProxy toZooKeeper = testbed.closing(TcpProxy.to(zooKeeper.clientPort()));
         toZooKeeper.disconnect();
-        Workload workload = testbed.closing(new Workload(
-                ensemble.connectString(),
-                toQuorate.address() + "," + toZooKeeper.address(),
-                1,
-                new Workload.Pace(60_000, Worker.PAUSE)));
-        workload.awaitProgress();
+        StockClient client =
+                testbed.closing(StockClient.connect(toQuorate.address() + "," + toZooKeeper.address(), 60_000));
+        String path = client.create("/mine", CreateMode.EPHEMERAL);
+        // Only operations that ZooKeeper 3.4 knows.
+        Worker writer = testbed.closing(new Worker(
+                "writer",
+                new Stalls(),
+                () -> Worker.retry(client, () -> client.zk().setData(path, new byte[1], -1))));
 
-        move(workload, toQuorate, toZooKeeper);
-        move(workload, toZooKeeper, toQuorate);
+        move(writer, toQuorate, toZooKeeper);
+        move(writer, toZooKeeper, toQuorate);
 
         zooKeeper.stop();
         assertThat(loggedMoves(zooKeeper)).isEqualTo(2);
         zooKeeper.start();
         ensemble.awaitServing();
-        workload.awaitProgress();
-        workload.pause();
-        workload.verify(Agreement.assertSameTrees(ensemble));
-        workload.endSessions();
-        TreeImage _ = Agreement.stopAndAssertSameData(ensemble);
+        writer.pause();
+        client.assertOwns(path);
+        assertThat(Agreement.assertSameTrees(ensemble).znodes()).containsKey(path);
     }
 
-    private static void move(Workload workload, TcpProxy from, TcpProxy to) {
+    private static void move(Worker writer, TcpProxy from, TcpProxy to) {
         to.heal();
         from.disconnect();
-        workload.awaitProgress();
+        writer.awaitProgress(10);
     }
 }

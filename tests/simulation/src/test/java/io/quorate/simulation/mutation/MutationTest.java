@@ -33,7 +33,7 @@ final class MutationTest {
 
     @Test
     void everyMutationMatchesTheSource() throws IOException {
-        assertThat(all()).hasSizeGreaterThanOrEqualTo(160);
+        assertThat(all()).hasSizeGreaterThanOrEqualTo(189);
         for (Mutation mutation : all()) {
             mutation.mutate(search::source);
         }

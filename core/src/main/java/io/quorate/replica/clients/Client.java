@@ -62,6 +62,7 @@ final class Client {
 
     private long openedAtNanos;
     private long lastRequestNanos;
+    private boolean mayHaveMovedUnlogged;
     private boolean knowsFeatures;
     private boolean closing;
     private boolean evaluatingSasl;
@@ -156,6 +157,15 @@ final class Client {
         if (ownership != Ownership.MOVED) {
             ownership = shown;
         }
+    }
+
+    /// The connection has been open under a leader that moves sessions without a txn.
+    void markMayHaveMovedUnlogged() {
+        mayHaveMovedUnlogged = true;
+    }
+
+    boolean mayHaveMovedUnlogged() {
+        return mayHaveMovedUnlogged;
     }
 
     boolean hasWritesInFlight() {

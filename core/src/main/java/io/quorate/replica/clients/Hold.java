@@ -58,7 +58,7 @@ final class Hold {
     private final long epoch;
 
     private final boolean hadExtensions;
-    private final boolean hadLoggedMoves;
+
     private final boolean hadObserverMaster;
     private final long startedAtNanos;
     private final long handshakesUntilNanos;
@@ -84,13 +84,16 @@ final class Hold {
         this.replies = replies;
         epoch = history.currentEpoch();
         hadExtensions = lost.supportsExtensions();
-        hadLoggedMoves = lost.logsSessionMoves();
+
         hadObserverMaster = lost.hasObserverMaster();
         startedAtNanos = clock.nowNanos();
         long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
         handshakesUntilNanos = startedAtNanos + Math.min(HANDSHAKE_NANOS, maxNanos);
         missed = new MissedTxns(history.tree(), 2 * settings.txnCacheBytes());
         restartHandshakes();
+        if (!lost.logsSessionMoves()) {
+            clients.all().forEach(Client::markMayHaveMovedUnlogged);
+        }
         // A setWatches request replays the changes up to the newest state, so it cannot run at an earlier one.
         closeIf(
                 client -> client.queue().stream().anyMatch(pending -> pending.request() instanceof Request.SetWatches),
@@ -149,7 +152,7 @@ final class Hold {
         missed.add(txn);
         if (rejoined != null) {
             // This server is synchronized, so the txn is committed.
-            deliverMissedTxns(applied.tree(), rejoined);
+            deliverMissedTxns(applied.tree());
         }
     }
 
@@ -199,7 +202,11 @@ final class Hold {
         if (missed.seenZxid().isAfter(history.tree().zxid())) {
             closeIf(client -> true, "the leader lacks txns that the client may have seen");
         }
-        deliverMissedTxns(history.tree(), leader);
+        if (!leader.logsSessionMoves() || history.currentEpoch() > epoch + 1) {
+            // This also covers the unknown leader of an epoch in between.
+            clients.all().forEach(Client::markMayHaveMovedUnlogged);
+        }
+        deliverMissedTxns(history.tree());
         if (history.currentEpoch() != epoch) {
             // The new history is final for the old epoch: a write that it lacks can never be committed.
             return true;
@@ -213,25 +220,20 @@ final class Hold {
         return false;
     }
 
-    private void deliverMissedTxns(Tree current, Upstream leader) {
+    private void deliverMissedTxns(Tree current) {
         if (!missed.isComplete()) {
             closeIf(
                     client -> client.hasWritesInFlight()
                             || clients.watches().hasWatcher(client.connection().value()),
                     "this server cannot tell which changes the client has missed");
-            if (mayHaveMissedMoves(leader)) {
-                closeIf(
-                        client -> !localSessions.contains(client.session()),
-                        "this server cannot tell whether the session has moved");
-            }
+            closeIf(this::mayHaveMissedMove, "this server cannot tell whether the session has moved");
         }
         missed.deliver(current, replies::onMissedCommit);
     }
 
-    /// The leader of an epoch in between may have moved sessions without a txn.
-    private boolean mayHaveMissedMoves(Upstream leader) {
-        boolean allLogged = hadLoggedMoves && leader.logsSessionMoves() && history.currentEpoch() <= epoch + 1;
-        return !allLogged || history.lastMove().isAfter(missed.seenZxid());
+    private boolean mayHaveMissedMove(Client client) {
+        return !localSessions.contains(client.session())
+                && (client.mayHaveMovedUnlogged() || history.lastMove().isAfter(missed.seenZxid()));
     }
 
     /// A write may still be on its way through an observer master. ZooKeeper's leader may still read the former link,
@@ -277,6 +279,9 @@ final class Hold {
         closeIf(
                 client -> clock.nowNanos() - client.lastRequestNanos() > timeoutNanos(client) * 2 / 3,
                 "the client is silent and may have moved to another server");
+        if (leader.hasObserverMaster() && !leader.logsSessionMoves()) {
+            closeIf(client -> true, "the observer master does not track the moves of held sessions");
+        }
         if (hadExtensions && !leader.supportsExtensions()) {
             closeIf(Hold::usesExtensions, "the new leader does not support the extension operations");
         }

@@ -194,11 +194,11 @@ public final class ObserverMaster {
 
     public void onApplied(LoggedTxn txn) {
         ServerId newLeader = designatedLeaders.remove(txn.zxid());
-        if (!isOpen()) {
-            return;
-        }
         if (txn.txn() instanceof Txn.CloseSession) {
             leader.onSessionClosed(txn.header().session());
+        }
+        if (!isOpen()) {
+            return;
         }
         PeerMessage.FromLeader inform =
                 newLeader == null ? new PeerMessage.Inform(txn) : new PeerMessage.InformAndActivate(txn, newLeader);

@@ -44,7 +44,8 @@ final class SessionMoves {
             if (move.session().equals(session)) {
                 moves.remove(move);
                 if (mayMove) {
-                    setOwner(session, move.origin());
+                    // Also for this server: an observer may have held the session since before this link.
+                    owners.put(session, move.origin());
                 }
                 return move;
             }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.replica.Effect;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.Membership;
 import io.quorate.simulation.world.ZooKeeperPeers;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,30 @@ class HeldConnectionsScenarioTest {
         client.connectTo(2);
         client.create("/newer");
         scenario.faults().kill(3);
+        scenario.pass(5);
+        scenario.assertConvergesWith("/newer");
+        scenario.assertNoneHas("/late");
+    }
+
+    @Test
+    void aDelayedWriteDoesNotFollowAMoveFromAHeldObserverToItsNewMaster() {
+        Scenario scenario = start(settings -> {
+            settings.servers = 7;
+            settings.membership = new Membership(false, 1, 0, true, 0);
+        });
+        int observer = 8;
+        ScriptedClient client = scenario.client(observer);
+        scenario.faults().kill(scenario.leader());
+        scenario.pass(4);
+        client.create("/held");
+        client.abandonWithCreate("/late", 3);
+        int master = Arrays.stream(scenario.followers())
+                .filter(server -> scenario.isUp(server)
+                        && scenario.status(server).learners().observers() > 0)
+                .findFirst()
+                .orElseThrow();
+        client.connectTo(master);
+        client.create("/newer");
         scenario.pass(5);
         scenario.assertConvergesWith("/newer");
         scenario.assertNoneHas("/late");

@@ -18,6 +18,7 @@ import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,6 +45,7 @@ final class DisconnectsTest {
     }
 
     @Test
+    @Tag("long")
     void aServerGoesReadOnlyAfterTheHold() throws Exception {
         Ensemble ensemble = testbed.ensemble(
                         3, Load.settings(Map.of("maxClientHoldMillis", "1500", "readonlymode.enabled", "true")))
@@ -64,6 +66,7 @@ final class DisconnectsTest {
     }
 
     @Test
+    @Tag("long")
     void theClientOfAServerThatIsCutOffReachesAnotherServerWithItsSession() throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of())).start();
         Member cutOff = ensemble.followers().getFirst();

@@ -140,6 +140,7 @@ final class HeldConnectionsTest {
     }
 
     @Test
+    @Tag("long")
     void clientsSurviveAReconfigurationThatRemovesTheLeader() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("reconfigEnabled", "true", "skipACL", "yes")))
                 .start();

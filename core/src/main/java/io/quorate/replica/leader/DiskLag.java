@@ -69,10 +69,7 @@ final class DiskLag {
 
     private boolean isLate(long lagNanos) {
         return lagNanos >= MIN_LAG_NANOS
-                && learners.stream()
-                        .anyMatch(learner -> !learner.isObserver()
-                                && learner.ackLatencyNanos() > 0
-                                && lagNanos >= MIN_LAG_FACTOR * learner.ackLatencyNanos());
+                && learners.stream().anyMatch(learner -> learner.ackLatencyNanos() <= lagNanos / MIN_LAG_FACTOR);
     }
 
     /// If all disks stall together, or are all very slow, another leader would not help.

@@ -78,7 +78,7 @@ public final class Learner {
     private long oldestSentAtNanos;
     private @Nullable Zxid newestUnacked;
     private long newestSentAtNanos;
-    private long ackLatencyNanos;
+    private long ackLatencyNanos = Long.MAX_VALUE;
 
     public Learner(LinkId link, long nowNanos) {
         this.link = link;
@@ -332,7 +332,7 @@ public final class Learner {
         }
     }
 
-    /// How long the learner took to acknowledge a recent proposal.
+    /// How long the learner took to acknowledge a recent proposal; `Long.MAX_VALUE` before the first one.
     long ackLatencyNanos() {
         return ackLatencyNanos;
     }

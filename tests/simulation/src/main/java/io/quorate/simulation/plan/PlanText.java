@@ -67,6 +67,7 @@ public final class PlanText {
         settings.put("maxHoldMillis", (long) setting.failover().maxHoldMillis());
         settings.put("leaderTimeoutMillis", (long) setting.failover().leaderTimeoutMillis());
         settings.put("proxies", setting.proxies() ? 1L : 0);
+        settings.put("snapshotsOnly", setting.snapshotsOnly() ? 1L : 0);
         return settings;
     }
 
@@ -123,6 +124,7 @@ public final class PlanText {
         settings.failover =
                 new FailoverSettings((int) take(keys, "maxHoldMillis"), (int) take(keys, "leaderTimeoutMillis"));
         settings.proxies = take(keys, "proxies") != 0;
+        settings.snapshotsOnly = take(keys, "snapshotsOnly") != 0;
         Plan plan = new Plan(
                 take(keys, "seed"), settings.build(), (int) take(keys, "clients"), take(keys, "calmAtMillis"), actions);
         if (!keys.isEmpty()) {

@@ -102,6 +102,9 @@ public final class StormGenerator {
         settings.readOnlyMode = streams.stream("read-only").nextInt(3) == 0;
         settings.failover = failover(streams.stream("failover"), settings.tickMillis);
         settings.proxies = streams.stream("proxies").nextInt(4) == 0;
+        // Otherwise a server hardly ever gets a snapshot while it holds clients.
+        settings.snapshotsOnly =
+                !options.narrow() && streams.stream("synchronization").nextInt(8) == 0;
         if (options.zookeepers() > 0) {
             // Mixed ensembles have no reconfiguration, extension operations or local sessions.
             settings.others = zooKeepers(streams.stream("others"), servers, options);

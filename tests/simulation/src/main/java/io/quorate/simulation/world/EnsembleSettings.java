@@ -24,6 +24,7 @@ import io.quorate.storage.directory.StorageSettings;
 /// @param bytesPerSecond the bandwidth between two servers; 0 for no limit
 /// @param failover whether servers hold clients and detect silence
 /// @param proxies whether a learner's connection is accepted before it is known whether the leader listens
+/// @param snapshotsOnly whether Quorate's leaders send every learner a snapshot
 public record EnsembleSettings(
         int servers,
         int tickMillis,
@@ -42,7 +43,8 @@ public record EnsembleSettings(
         Membership membership,
         long bytesPerSecond,
         FailoverSettings failover,
-        boolean proxies) {
+        boolean proxies,
+        boolean snapshotsOnly) {
 
     /// The number of voters, observers and spare machines.
     public int machines() {
@@ -94,6 +96,7 @@ public record EnsembleSettings(
         public long bytesPerSecond;
         public FailoverSettings failover = FailoverSettings.OFF;
         public boolean proxies;
+        public boolean snapshotsOnly;
 
         public EnsembleSettings build() {
             return new EnsembleSettings(
@@ -115,7 +118,8 @@ public record EnsembleSettings(
                     membership,
                     bytesPerSecond,
                     failover,
-                    proxies);
+                    proxies,
+                    snapshotsOnly);
         }
     }
 }

@@ -155,7 +155,7 @@ final class ServerProcess {
     private static SyncLimits syncLimits(EnsembleSettings setting) {
         SyncLimits usual = SyncLimits.DEFAULT;
         long recentBytes = setting.recentTxns() < MANY_TXNS ? 1 : usual.recentBytes();
-        return new SyncLimits(false, usual.snapshots(), usual.differences(), recentBytes, LOG_FACTOR);
+        return new SyncLimits(setting.snapshotsOnly(), usual.snapshots(), usual.differences(), recentBytes, LOG_FACTOR);
     }
 
     private static ObserverSettings observers(EnsembleSettings setting) {

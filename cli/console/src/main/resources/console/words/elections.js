@@ -60,6 +60,7 @@ export const ELECTIONS = {
   "server %s has accepted epoch %d, which is higher than this leader's epoch %d": '服务器 %s 已承诺 epoch %s，比本 leader 的 %s 更新',
   'no quorum of followers synchronized within initLimit': '未能及时与多数派 follower 建立连接',
   'server %s voted for it, but is looking for a leader again': '投票给它的服务器 %s 又在寻找 leader',
+  'server %s has %s as its leader': '服务器 %s 的 leader 是 %s',
   'the zxid counter of epoch %d is exhausted': 'epoch %s 的事务编号已用完',
   'its disk does not complete writes': '磁盘无法完成写入',
   'a quorum no longer answers': '多数派服务器不再响应',

@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.Schemes;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +104,38 @@ class HandOverTest {
 
         ensemble.start(3);
 
+        assertThat(ensemble.passUntilServing(3)).isZero();
+        assertThat(ensemble.leaderId()).isEqualTo(1);
+    }
+
+    /// The election port sends its last notification again when a server reconnects.
+    @Test
+    void lastNotificationsNameTheSuccessor() {
+        Map<String, ServerId> lastNamed = new TreeMap<>();
+        ensemble.onEffect = (server, effect) -> {
+            if (effect instanceof Effect.SendNotification(ServerId to, var notification)) {
+                lastNamed.put(server.id + " to " + to, notification.vote().leader());
+            }
+        };
+        ensemble.begin();
+        ensemble.requestHandOver(3, 1);
+        ensemble.settle();
+
+        assertThat(lastNamed.values()).hasSize(6).containsOnly(new ServerId(1));
+    }
+
+    @Test
+    void formerLeaderThatIsElectedByOutdatedNotificationsStepsDownAtOnce() {
+        ensemble.begin();
+        ensemble.requestHandOver(3, 1);
+        ensemble.kill(3);
+        ensemble.start(3);
+        var outdated =
+                new ElectionNotification(ServerState.FOLLOWING, new Vote(new ServerId(3), Zxid.ZERO, 1, 0), 2, "");
+        LongStream.of(1, 2)
+                .forEach(id -> ensemble.server(3).post(new Event.NotificationReceived(new ServerId(id), outdated)));
+
+        assertThat(ensemble.status(3).state()).isEqualTo(ServerState.LEADING);
         assertThat(ensemble.passUntilServing(3)).isZero();
         assertThat(ensemble.leaderId()).isEqualTo(1);
     }

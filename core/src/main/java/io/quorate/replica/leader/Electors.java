@@ -2,6 +2,8 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.Membership;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The voters that elected a leader whose epoch is not established yet. A voter that is looking again follows only
 /// a leader that already has a quorum, so the leader steps down instead of waiting for it until `initLimit`.
+/// The same holds for a voter that has another leader: its vote was outdated.
 public final class Electors {
     private final Settings settings;
     private final Election election;
@@ -27,8 +30,8 @@ public final class Electors {
     private final Collection<Learner> learners;
     private final long electedAtNanos;
 
-    /// The electors that have started another election.
-    private final Set<ServerId> lookingAgain = new TreeSet<>();
+    /// The electors that have started another election, or have another leader.
+    private final Set<ServerId> lost = new TreeSet<>();
 
     public Electors(ServerContext context, Collection<Learner> learners) {
         settings = context.settings();
@@ -40,23 +43,29 @@ public final class Electors {
         electedAtNanos = clock.nowNanos();
     }
 
-    /// Handles a vote of a looking server.
-    ///
     /// @param awaitsLearnerInfo whether the leader still waits for FOLLOWERINFO from a quorum
     /// @return the reason to step down, or null
     @Nullable
-    public Sentence onVote(ServerId voter, Vote vote, boolean awaitsLearnerInfo) {
+    public Sentence onNotification(ServerId voter, ElectionNotification notification, boolean awaitsLearnerInfo) {
         if (!election.isElectedBy(voter)) {
             return null;
         }
+        Vote vote = notification.vote();
+        if (notification.state() != ServerState.LOOKING) {
+            if (vote.leader().equals(settings.self())) {
+                return null;
+            }
+            lost.add(voter);
+            return canStillGetQuorum() ? null : Sentence.of("server %s has %s as its leader", voter, vote.leader());
+        }
         if (vote.round() > election.vote().round()) {
-            lookingAgain.add(voter);
+            lost.add(voter);
         }
         int waitMillis = settings.peers().epochWaitMillis();
         boolean hasWaited = awaitsLearnerInfo
                 && waitMillis >= 0
                 && clock.nowNanos() - electedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
-        return hasWaited || (lookingAgain.contains(voter) && !canStillGetQuorum())
+        return hasWaited || (lost.contains(voter) && !canStillGetQuorum())
                 ? Sentence.of("server %s voted for it, but is looking for a leader again", voter)
                 : null;
     }
@@ -64,7 +73,7 @@ public final class Electors {
     private boolean canStillGetQuorum() {
         Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
         membership.configurations().voterIds().stream()
-                .filter(voter -> election.isElectedBy(voter) && !lookingAgain.contains(voter))
+                .filter(voter -> election.isElectedBy(voter) && !lost.contains(voter))
                 .forEach(servers::add);
         learners.stream().map(Learner::server).filter(Objects::nonNull).forEach(servers::add);
         return membership.config().isQuorum(servers) || oracle.applies();

@@ -144,8 +144,8 @@ public final class Leading implements Role {
                 handOver.onLogFlushed();
             }
             case Event.NotificationReceived(ServerId from, var notification) -> {
-                if (notification.state() == ServerState.LOOKING && phase != Phase.BROADCAST) {
-                    failure = electors.onVote(from, notification.vote(), phase == Phase.DISCOVERY);
+                if (phase != Phase.BROADCAST) {
+                    failure = electors.onNotification(from, notification, phase == Phase.DISCOVERY);
                 }
             }
             case Event.ClientRequest ignored -> {

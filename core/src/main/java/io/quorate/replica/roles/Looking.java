@@ -187,6 +187,9 @@ public final class Looking implements Role {
                     designated,
                     last,
                     isHandOver ? Sentence.of("the former leader") : Sentence.of("the new configuration"));
+            if (isHandOver) {
+                election.announceState();
+            }
         } else {
             lookForLeader();
         }

@@ -199,6 +199,12 @@ public final class Election {
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
     }
 
+    /// Tells the other voters this server's state. A voter that reconnects is sent the last notification again, which
+    /// after a handover would still name the former leader.
+    public void announceState() {
+        sendToVoters(notification(state, currentVote));
+    }
+
     /// Asks the other voters whether they have lost the leader too. A voter that has sends the same notification, or
     /// its vote if it is already looking. ZooKeeper's followers ignore the question.
     public void suspectLeader() {
@@ -431,7 +437,10 @@ public final class Election {
     }
 
     private void sendToVoters(Vote vote) {
-        ElectionNotification notification = notification(ServerState.LOOKING, vote);
+        sendToVoters(notification(ServerState.LOOKING, vote));
+    }
+
+    private void sendToVoters(ElectionNotification notification) {
         configurations.voterIds().stream()
                 .filter(voter -> !voter.equals(self))
                 .forEach(voter -> output.send(voter, notification));

@@ -32,15 +32,19 @@ final class LearnerSyncThrottler {
     }
 
     SyncPlan plan(Learner learner, History history) {
-        if (limits.snapshotsOnly()) {
-            return new SyncPlan.Snap();
-        }
+
         SyncPlan plan = SyncPlan.choose(
                 learner.lastZxid(),
                 history.recent(),
                 history.tree().zxid(),
                 history.pending(),
                 !learner.runsZooKeeper());
+        // A snapshot would remove the learner's txns that are not applied here yet, although they may be committed.
+        boolean hasPendingTxns = plan instanceof SyncPlan.Diff(Zxid upTo, var ignored)
+                && upTo.isAfter(history.tree().zxid());
+        if (limits.snapshotsOnly() && !hasPendingTxns) {
+            return new SyncPlan.Snap();
+        }
         boolean readsLog = learner.isBackup()
                 ? !logUnavailableForBackups.contains(learner.lastZxid())
                 : mayReadLogAfter(learner.lastZxid());

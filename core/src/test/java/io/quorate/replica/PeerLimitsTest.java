@@ -26,6 +26,22 @@ class PeerLimitsTest {
     }
 
     @Test
+    void snapshotsOnlyKeepsCommittedTxnsThatTheLeaderHasNotApplied() {
+        LockstepEnsemble lockstep = new LockstepEnsemble(3);
+        lockstep.peers = with(-1, new SyncLimits(true, 10, 100, 8 << 20, 1));
+        lockstep.begin();
+        TestClient client = lockstep.open(1);
+        lockstep.stuckDisks.add(3L);
+        client.create();
+        lockstep.kill(2);
+        lockstep.start(2);
+        lockstep.passUntilServing(2);
+
+        assertThat(client.acknowledged).hasSize(1);
+        assertThat(lockstep.lastSynchronization(2)).startsWith("diff");
+    }
+
+    @Test
     void observersAreThrottledButVotersAreNot() {
         ensemble = new TestEnsemble(TestConfigs.withObservers(3, 3), new Random(7));
         ensemble.peers = with(-1, new SyncLimits(true, 1, 100, 8 << 20, 1));

@@ -41,21 +41,27 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private final RoleTracker roles;
     private final ConnectionTracker conversations;
     private final long graceNanos;
+    private final int minTimeoutMillis;
     // Hash order cannot affect a run: nothing depends on the order of these.
     private final Map<ServerId, Long> clocks = new HashMap<>();
     private final Map<ServerId, Set<LinkId>> learners = new HashMap<>();
     private final Map<ServerId, Map<SessionId, Long>> deadlinesByLeader = new HashMap<>();
     private final Map<Resumption, ArrayDeque<Decision>> decisions = new HashMap<>();
 
+    /// A connect request renews its session even if the client leaves before the reply.
+    private final Map<Resumption, Long> mayLiveUntil = new HashMap<>();
+
     ExpiryChecker(RoleTracker roles, ConnectionTracker conversations, int tickMillis) {
         this.roles = roles;
         this.conversations = conversations;
+        minTimeoutMillis = 2 * tickMillis;
         this.graceNanos = TimeUnit.MILLISECONDS.toNanos((long) GRACE_TICKS * tickMillis);
     }
 
     @Override
     public void stopped(ServerView server, String why, boolean powerLost) {
         clocks.remove(server.id());
+        mayLiveUntil.keySet().removeIf(resumption -> resumption.leader().equals(server.id()));
         learners.remove(server.id());
         endLeadership(server.id());
     }
@@ -152,6 +158,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                         && close.connection().equals(handshake.connection()));
         if (!rejected && !session.equals(SessionId.NONE)) {
             decide(new Resumption(leader, null, session));
+            int timeoutMillis = Math.max(handshake.request().timeoutMillis(), minTimeoutMillis);
+            mayLiveUntil.merge(new Resumption(leader, null, session), deadline(leader, timeoutMillis), Math::max);
         }
     }
 
@@ -268,7 +276,9 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
             // Iterate in session order, so that the message is deterministic.
             server.tree().sessions().keys().forEach(session -> {
                 Long notBefore = deadlines.get(session);
-                if (notBefore != null && notBefore + graceNanos < now) {
+                long renewedUntil =
+                        mayLiveUntil.getOrDefault(new Resumption(server.id(), null, session), Long.MIN_VALUE);
+                if (notBefore != null && Math.max(notBefore, renewedUntil) + graceNanos < now) {
                     throw new InvariantViolation(
                             "I-SESSION-EXPIRY",
                             "session %s should have expired at %s ns on the clock of leader %s, but is alive at %s ns",

@@ -7,6 +7,7 @@ import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -84,10 +85,15 @@ final class HoldChecker implements SimulationListener {
         Tracked tracked = servers.computeIfAbsent(id, _ -> new Tracked());
         onEvent(tracked, event);
         boolean served = roles.before(id).serving();
-        if (served) {
+        // A new leader may serve and step down within one step.
+        boolean beginsToLead = effects.stream()
+                .anyMatch(effect -> beginsBroadcast(effect)
+                        && effect instanceof Effect.StateChanged(var state, var _)
+                        && state == ServerState.LEADING);
+        if (served || (beginsToLead && !roles.now(id).isLeading())) {
             tracked.lastServedNanos = tracked.nowNanos;
         }
-        if (roles.before(id).isLeading() || roles.now(id).isLeading()) {
+        if (roles.before(id).isLeading() || beginsToLead) {
             tracked.renewedNanos = tracked.nowNanos;
         }
         for (Effect effect : effects) {

@@ -136,7 +136,7 @@ final class LeaderPacketCodec {
         int begin = Packet.beginData(Packet.LEADERINFO, Zxid.startOf(info.newEpoch()), out);
         out.writeInt(info.protocolVersion());
         PeerMessage.Failover failover = info.failover();
-        if (info.extensions() || failover != null) {
+        if (info.extensions() || info.longCounters() || failover != null) {
             out.writeLong(info.extensions() ? EXTENSIONS_MARKER : 0);
         }
         if (failover != null) {

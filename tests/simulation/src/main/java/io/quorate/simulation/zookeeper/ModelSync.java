@@ -32,7 +32,7 @@ record ModelSync(PeerMessage.FromLeader begin, List<LoggedTxn> txns) {
             logged.removeIf(txn -> txn.zxid().isAfter(last));
             // The model applies txns before they are in its log.
             Zxid end = logged.isEmpty() ? peer : logged.getLast().zxid();
-            if (oldest.isAtMost(end)) {
+            if (recent.isEmpty() || oldest.isAtMost(end)) {
                 recent.stream().filter(txn -> txn.zxid().isAfter(end)).forEach(logged::add);
                 return new ModelSync(new PeerMessage.Diff(last), logged);
             }

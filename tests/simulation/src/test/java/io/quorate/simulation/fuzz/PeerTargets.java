@@ -105,7 +105,13 @@ final class PeerTargets {
             // Only two of the formats are still written, and the shorter one has no version field.
             int version = read.formatVersion() < 2 ? 0 : 2;
             DeepEquality.check(
-                    new ElectionNotification(read.state(), read.vote(), version, read.config()),
+                    new ElectionNotification(
+                            read.state(),
+                            read.vote(),
+                            version,
+                            read.config(),
+                            read.maxTxnBytes(),
+                            read.suspectsLeader()),
                     ElectionCodec.read(ElectionCodec.write(read)));
         }
     }

@@ -68,23 +68,22 @@ class MovedSessionsTest {
     }
 
     @Test
-    void reconnectingToTheSameServerNeedsNoTxn() {
+    void everyReconnectIsLogged() {
         ensemble.begin();
-        TestClient client = ensemble.resume(ensemble.open(1), 1);
+        TestClient client = ensemble.resume(ensemble.resume(ensemble.open(1), 1), 1);
 
         assertThat(client.received).hasSize(1);
-        assertThat(loggedMoves(3)).isZero();
+        assertThat(loggedMoves(3)).isEqualTo(2);
     }
 
+    /// The others may already have another leader, under which the session has moved.
     @Test
-    void newLeaderLogsTheFirstReconnectOfEachSession() {
+    void leaderWithoutAQuorumDoesNotAcceptItsOwnClientAgain() {
         ensemble.begin();
-        TestClient former = ensemble.open(1);
-        ensemble.kill(3);
+        TestClient former = ensemble.open(3);
+        ensemble.partition(3, 1, 2);
 
-        ensemble.resume(ensemble.resume(former, 1), 1);
-
-        assertThat(loggedMoves(2)).isEqualTo(1);
+        assertThat(ensemble.resume(former, 3).received).isEmpty();
     }
 
     @Test

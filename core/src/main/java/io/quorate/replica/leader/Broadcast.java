@@ -316,16 +316,17 @@ public final class Broadcast implements Upstream {
         }
     }
 
-    /// A move is committed before the client learns of it, and the reply precedes every later txn.
+    /// A move is committed before the client learns of it, and the reply precedes every later txn. It is logged even
+    /// if the server stays the same: this leader may have been replaced, and the session may have moved since.
     private void revalidate(
             SessionId session, int timeoutMillis, ServerId server, AfterTxn replies, Consumer<Boolean> reply) {
-        boolean moves = sessions.mayBeConnectedElsewhere(session, server);
+
         boolean valid = sessions.claim(session, timeoutMillis, server);
         if (!logsSessionMoves()) {
             reply.accept(valid);
             return;
         }
-        if (valid && moves) {
+        if (valid) {
             append(session, SessionMove.CXID, SessionMove.TXN);
         }
         if (!proposals.isClosed() && failure == null) {

@@ -96,13 +96,6 @@ public final class GlobalSessions {
         return alive;
     }
 
-    /// Whether a server other than `server` may have a connection of the session. Behind an observer master, that is
-    /// always possible.
-    boolean mayBeConnectedElsewhere(SessionId session, ServerId server) {
-        return tracker.owner(session) != server.value()
-                || settings.membership().observers().masters();
-    }
-
     /// Returns the expired sessions. The caller must close each of them with a txn.
     List<SessionId> expire() {
         return tracker.expire(clock.nowMillis());

@@ -141,8 +141,8 @@ public final class HandOver {
         return null;
     }
 
-    /// The voters that would act on HANDOVER now, the most up-to-date first. While this server's disk is stalled,
-    /// back-pressure may hide that they are in sync.
+    /// The voters that would act on HANDOVER now, in the order of an election: by history, then by id. While this
+    /// server's disk is stalled, back-pressure may hide that they are in sync.
     private List<ServerId> readyFollowers() {
         List<Learner> ready = new ArrayList<>();
         for (Learner learner : learners) {
@@ -154,7 +154,8 @@ public final class HandOver {
             }
         }
         ready.sort(Comparator.comparing((Learner learner) -> proposals.ackedBy(serverOf(learner)))
-                .thenComparingLong(Learner::lastPacketNanos)
+                .thenComparing(Learner::answersPings)
+                .thenComparing(HandOver::serverOf)
                 .reversed());
         return new ArrayList<>(ready.stream().map(HandOver::serverOf).toList());
     }

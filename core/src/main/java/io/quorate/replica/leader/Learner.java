@@ -279,6 +279,11 @@ public final class Learner {
         }
     }
 
+    /// A frozen learner falls behind with its replies before it counts as silent.
+    boolean answersPings() {
+        return pingsSent - pingsAnswered <= 2;
+    }
+
     long lastPacketNanos() {
         return lastPacketNanos;
     }

@@ -1,6 +1,6 @@
 package io.quorate.simulation.checker;
 
-/// How long a server has heard nothing from one peer. The server's own timeout adapts to the gaps between packets, and
+/// How long one peer has sent nothing to a server. The server's own timeout adapts to the gaps between packets, and
 /// skips its own pauses, so this class gives bounds for it.
 final class PeerSilence {
     /// The time of one server, on its own clock.

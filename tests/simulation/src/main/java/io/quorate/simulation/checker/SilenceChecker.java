@@ -55,7 +55,7 @@ public final class SilenceChecker implements SimulationListener {
         }
     }
 
-    /// What one process has heard from its peers.
+    /// The packets and silences that one process has seen.
     private final class Listener {
         private final TrackedServer server;
         private final PeerSilence.Time time = new PeerSilence.Time();

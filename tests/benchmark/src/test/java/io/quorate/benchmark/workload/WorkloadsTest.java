@@ -12,11 +12,11 @@ import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Script;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,10 +55,10 @@ final class WorkloadsTest {
                 List<RequestSource> works = IntStream.range(0, 3)
                         .mapToObj(client -> traffic.work(new Traffic.Place("/a-", client, 3)))
                         .toList();
-                LoadStats stats =
-                        clients.run(works, Math.min(5, traffic.maxInFlight()), TimeUnit.MILLISECONDS.toNanos(50));
+                List<AtLeast> counted = works.stream().map(AtLeast::new).toList();
+                LoadStats stats = clients.run(counted, Math.min(5, traffic.maxInFlight()), 1);
                 assertThat(stats.errors()).isEmpty();
-                assertThat(stats.operations()).isGreaterThanOrEqualTo(15);
+                assertThat(stats.operations()).isGreaterThanOrEqualTo(3L * AtLeast.REQUESTS);
                 List<Script> undone = works.stream()
                         .map(work -> new Script(traffic.undo(work).iterator()))
                         .toList();
@@ -66,6 +66,46 @@ final class WorkloadsTest {
                         .isEmpty();
             }
             assertThat(serving.isDone()).isFalse();
+        }
+    }
+
+    /// Continues a work for a number of requests after the time is up, so that the count does not depend on the
+    /// machine.
+    private static final class AtLeast implements RequestSource {
+        static final int REQUESTS = 20;
+
+        private final RequestSource work;
+        private int sent;
+
+        AtLeast(RequestSource work) {
+            this.work = work;
+        }
+
+        @Override
+        public boolean next(int xid, ByteBuffer out) {
+            boolean hasNext = work.next(xid, out);
+            sent += hasNext ? 1 : 0;
+            return hasNext;
+        }
+
+        @Override
+        public boolean accepts(int number, ByteBuffer in, int at, int bytes) {
+            return work.accepts(number, in, at, bytes);
+        }
+
+        @Override
+        public boolean acceptsError(int number, int errorCode) {
+            return work.acceptsError(number, errorCode);
+        }
+
+        @Override
+        public void onWatchEvent() {
+            work.onWatchEvent();
+        }
+
+        @Override
+        public boolean unfinished() {
+            return sent < REQUESTS || work.unfinished();
         }
     }
 }

@@ -5,10 +5,12 @@ import io.quorate.admin.DiskCondition;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
+import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.HostPort;
+import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
@@ -35,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -265,6 +268,12 @@ public final class LiveServerStats implements ServerStats {
     public Connections connections() {
         ClientListener listener = clients;
         return listener == null ? Connections.NONE : ConnectionTranslation.translate(listener.table());
+    }
+
+    /// The latencies of {@link #connections}, without a visit to each connection.
+    public Map<OpCode, Distribution> latencies() {
+        ClientListener listener = clients;
+        return listener == null ? Map.of() : listener.latencies();
     }
 
     @Override

@@ -232,9 +232,17 @@ public final class ClientListener implements AutoCloseable {
                 rows, totals(rows.size()), closeLog.counts(), handshakes.limits(requestThrottle, waitingOutput.get()));
     }
 
+    /// The latencies of {@link #table}, at a cost that does not grow with the number of connections.
+    public Map<OpCode, Distribution> latencies() {
+        return LoopTraffic.latencies(loopsTraffic());
+    }
+
+    private List<LoopTraffic> loopsTraffic() {
+        return deliveries.values().stream().map(ResponseDelivery::traffic).toList();
+    }
+
     private ConnectionTable.Totals totals(int clients) {
-        List<LoopTraffic> loopsTraffic =
-                deliveries.values().stream().map(ResponseDelivery::traffic).toList();
+        List<LoopTraffic> loopsTraffic = loopsTraffic();
         List<FrameWriter> writers =
                 deliveries.values().stream().map(ResponseDelivery::writer).toList();
         Map<OpCode, Distribution> latencies = LoopTraffic.latencies(loopsTraffic);

@@ -3,8 +3,8 @@
 export const ELECTIONS = {
   'round %d: is not a candidate, and asks the other servers for the leader': '第 %s 轮：本服务器不是候选者，正在询问其他服务器谁是 leader',
   'round %d: votes for itself (history up to zxid %s of epoch %d)': '第 %s 轮：投票给自己（历史到 zxid %s，epoch %s）',
-  'has no data and was not initialized as a new server: waits for the others to elect a leader':
-    '没有历史数据，也未声明为新服务器：等待其他服务器选出 leader',
+  'may have lost data, and does not vote: waits for the others to elect a leader':
+    '可能丢失了数据，不参与投票：等待其他服务器选出 leader',
   '%s is the leader, according to %s': '服务器 %s 是 leader，依据：%s',
   'its own notification': '它自己的通知',
   'the new configuration': '新配置',
@@ -60,6 +60,8 @@ export const ELECTIONS = {
   "server %s has accepted epoch %d, which is higher than this leader's epoch %d": '服务器 %s 已承诺 epoch %s，比本 leader 的 %s 更新',
   'no quorum of followers synchronized within initLimit': '未能及时与多数派 follower 建立连接',
   'server %s voted for it, but is looking for a leader again': '投票给它的服务器 %s 又在寻找 leader',
+  'server %s has lost its data since it joined this epoch': '服务器 %s 加入本 epoch 后丢失了数据',
+  'leader %s has a history from before the recovery': 'leader %s 的历史早于灾难恢复',
   'server %s has %s as its leader': '服务器 %s 的 leader 是 %s',
   'the zxid counter of epoch %d is exhausted': 'epoch %s 的事务编号已用完',
   'its disk does not complete writes': '磁盘无法完成写入',

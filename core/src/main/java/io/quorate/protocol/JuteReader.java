@@ -66,6 +66,15 @@ public final class JuteReader {
         return intAt(position);
     }
 
+    /// Consumes the next long only if there is one and it equals `marker`.
+    public boolean skipMarker(long marker) {
+        boolean found = remaining() >= Long.BYTES
+                && intAt(position) == (int) (marker >> 32)
+                && intAt(position + Integer.BYTES) == (int) marker;
+        position += found ? Long.BYTES : 0;
+        return found;
+    }
+
     public long readLong() {
         requireRemaining(Long.BYTES, "long");
         long value = ((long) intAt(position) << 32) | (intAt(position + 4) & 0xFFFF_FFFFL);

@@ -107,6 +107,14 @@ public sealed interface Effect {
         }
     }
 
+    /// Persist the roster. There is no completion event.
+    record SaveRoster(Roster roster) implements StorageCommand {}
+
+    /// Persist that this server is rejoining, or with {@link Rejoin#NONE} that it no longer is. With
+    /// {@link Rejoin#DAMAGED}, also set the unusable files aside. There is no completion event: a later
+    /// command never becomes durable before this one.
+    record SaveRejoin(Rejoin reason) implements StorageCommand {}
+
     /// Replace all data on disk with `tree`.
     record InstallSnapshot(Tree tree) implements StorageCommand {}
 
@@ -180,6 +188,12 @@ public sealed interface Effect {
     /// @param closed the number of connections that the server closed instead
     /// @param resentWrites the number of writes that the former leader had not committed
     record HoldEnded(long millis, int kept, int closed, int resentWrites) implements Report {}
+
+    /// This server's files are damaged, and the voters with data are no quorum. The server must end: its files may
+    /// hold the only copy of committed txns.
+    ///
+    /// @param withoutData the voters that are rejoining, including this one
+    record CannotRejoin(List<ServerId> withoutData) implements Report {}
 
     /// A problem that needs an operator's attention.
     record Warning(String message) implements Report {}

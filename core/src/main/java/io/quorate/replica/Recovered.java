@@ -10,7 +10,8 @@ import java.util.Map;
 ///
 /// @param tree the newest valid snapshot with the whole log replayed
 /// @param recent the last txns of the log, oldest first, without gaps, ending at the tree's zxid; may be empty
-/// @param mayVote false if the data directory is empty and was not initialized for a new server
+/// @param rejoin why this server may lack txns that it has acknowledged
+/// @param declaredNew whether the operator has initialized the directory for a new server
 /// @param replayed the amount of log that was replayed after the snapshot
 /// @param peerTxnLimits the maximum txn size of each server; see {@link Effect.SavePeerTxnLimits}
 public record Recovered(
@@ -18,9 +19,11 @@ public record Recovered(
         List<LoggedTxn> recent,
         long acceptedEpoch,
         long currentEpoch,
-        boolean mayVote,
+        Rejoin rejoin,
+        boolean declaredNew,
         Replayed replayed,
-        Map<ServerId, Integer> peerTxnLimits) {
+        Map<ServerId, Integer> peerTxnLimits,
+        Roster roster) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
@@ -30,8 +33,33 @@ public record Recovered(
         public static final Replayed NOTHING = new Replayed(0, 0);
     }
 
+    /// The state of a server that knows nothing about the ensemble's past.
+    public Recovered(
+            Tree tree,
+            List<LoggedTxn> recent,
+            long acceptedEpoch,
+            long currentEpoch,
+            boolean mayVote,
+            Replayed replayed,
+            Map<ServerId, Integer> peerTxnLimits) {
+        this(
+                tree,
+                recent,
+                acceptedEpoch,
+                currentEpoch,
+                mayVote ? Rejoin.NONE : Rejoin.EMPTY,
+                false,
+                replayed,
+                peerTxnLimits,
+                Roster.EMPTY);
+    }
+
     /// A state for which no txns were replayed.
     public Recovered(Tree tree, List<LoggedTxn> recent, long acceptedEpoch, long currentEpoch, boolean mayVote) {
         this(tree, recent, acceptedEpoch, currentEpoch, mayVote, Replayed.NOTHING, Map.of());
+    }
+
+    public boolean mayVote() {
+        return rejoin == Rejoin.NONE;
     }
 }

@@ -29,10 +29,11 @@ public record Settings(
         CleanerSettings cleaner,
         MembershipSettings membership,
         FailoverSettings failover,
+        GuardSettings guards,
         long seed) {
     public static final long MIN_TXN_CACHE_BYTES = 8L << 20;
 
-    /// Uses the same txn size limit for all servers, the minimum txn cache, and ZooKeeper's failover.
+    /// Uses the same txn size limit for all servers, the minimum txn cache, ZooKeeper's failover, and no guards.
     public Settings(
             ServerId self,
             boolean standalone,
@@ -70,10 +71,19 @@ public record Settings(
                 cleaner,
                 membership,
                 FailoverSettings.OFF,
+                GuardSettings.OFF,
                 seed);
     }
 
     public Settings with(FailoverSettings other) {
+        return with(other, guards);
+    }
+
+    public Settings with(GuardSettings other) {
+        return with(failover, other);
+    }
+
+    private Settings with(FailoverSettings otherFailover, GuardSettings otherGuards) {
         return new Settings(
                 self,
                 standalone,
@@ -92,7 +102,8 @@ public record Settings(
                 writes,
                 cleaner,
                 membership,
-                other,
+                otherFailover,
+                otherGuards,
                 seed);
     }
 

@@ -39,7 +39,9 @@ public record Status(
         EnsembleConfig config,
         PastDigests pastDigests,
         boolean holding,
-        List<ServerId> inSync) {
+        List<ServerId> inSync,
+        Rejoining rejoining,
+        MemoryUse memory) {
     /// A status without held clients, and without knowledge of the other voters.
     public Status(
             ServerState state,
@@ -72,7 +74,9 @@ public record Status(
                 config,
                 pastDigests,
                 false,
-                List.of());
+                List.of(),
+                Rejoining.NONE,
+                MemoryUse.UNKNOWN);
     }
 
     /// The active configuration as clients see it.

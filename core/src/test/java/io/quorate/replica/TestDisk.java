@@ -9,12 +9,21 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A server's stable storage, in memory. Commands are queued until they are executed; a crash discards the queue.
 final class TestDisk {
     /// False simulates an empty data directory that was not initialized for a new server.
     boolean mayVote = true;
+
+    boolean declaredNew;
+    /// Whether the files are unusable, and have not been set aside yet.
+    boolean isDamaged;
+    /// The marker of a rejoining server.
+    Rejoin rejoin = Rejoin.NONE;
+
+    private Roster roster = Roster.EMPTY;
 
     private Tree base = Tree.initial();
     private final List<LoggedTxn> log = new ArrayList<>();
@@ -92,15 +101,47 @@ final class TestDisk {
         configurations = null;
     }
 
+    /// Simulates a new disk.
+    void wipe() {
+        clearHistory();
+        acceptedEpoch = 0;
+        roster = Roster.EMPTY;
+        rejoin = Rejoin.NONE;
+    }
+
+    /// Simulates `quorate recover`.
+    void recoverIn(long epoch) {
+        base = tree().withZxid(Zxid.startOf(epoch));
+        log.clear();
+        acceptedEpoch = epoch;
+        currentEpoch = epoch;
+        roster = new Roster(epoch, Set.of(), Map.of());
+    }
+
+    private void clearHistory() {
+        base = Tree.initial();
+        log.clear();
+        currentEpoch = 0;
+        isDamaged = false;
+    }
+
     Recovered recover() {
+        Recovered.Replayed none = Recovered.Replayed.NOTHING;
+        if (isDamaged) {
+            return new Recovered(
+                    Tree.initial(), List.of(), acceptedEpoch, 0, Rejoin.DAMAGED, false, none, peerTxnLimits, roster);
+        }
+        Rejoin reason = mayVote ? rejoin : Rejoin.EMPTY;
         return new Recovered(
                 tree(),
                 List.copyOf(log),
                 acceptedEpoch,
                 currentEpoch,
-                mayVote,
-                Recovered.Replayed.NOTHING,
-                peerTxnLimits);
+                reason,
+                declaredNew,
+                none,
+                peerTxnLimits,
+                roster);
     }
 
     private Tree tree() {
@@ -135,6 +176,17 @@ final class TestDisk {
                 yield null;
             }
             case Effect.SavePeerTxnLimits _ -> null;
+            case Effect.SaveRoster(Roster saved) -> {
+                roster = saved;
+                yield null;
+            }
+            case Effect.SaveRejoin(Rejoin reason) -> {
+                if (reason == Rejoin.DAMAGED) {
+                    clearHistory();
+                }
+                rejoin = reason == Rejoin.DAMAGED ? Rejoin.EMPTY : reason;
+                yield null;
+            }
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 base = tree;

@@ -21,6 +21,7 @@ abstract class TestSettings {
     ServiceSettings service = ServiceSettings.DEFAULT;
     MembershipSettings membership = MembershipSettings.DEFAULT;
     FailoverSettings failover = FailoverSettings.OFF;
+    GuardSettings guards = GuardSettings.OFF;
 
     /// The servers that do not use {@link #failover}.
     final Map<Long, FailoverSettings> failovers = new TreeMap<>();
@@ -49,6 +50,7 @@ abstract class TestSettings {
                 cleaner,
                 membership,
                 failovers.getOrDefault(self.value(), failover),
+                guards,
                 seed);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.runtime;
 
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.Settings;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.TxnSizeLimits;
@@ -33,6 +34,7 @@ public final class ReplicaSettings {
                 config.znodes().cleaner(),
                 membership.settings(),
                 config.failover(),
+                GuardSettings.OFF,
                 seed);
     }
 }

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 ///                separated by '|'; very old servers send only their id, which is not negative
 ///
 /// notification   int state, long leader, long zxid, long round, long peerEpoch, int version, int length,
-///                configuration in UTF-8, optionally a {@link TxnLimitField} and a {@link FailoverFlag}
+///                configuration in UTF-8, optionally a {@link TxnLimitField}, a {@link FailoverFlag} and a
+///                {@link PeerReport}
 /// ```
 public final class ElectionCodec {
     /// The maximum accepted length of a notification.
@@ -61,6 +62,7 @@ public final class ElectionCodec {
             out.writeString(notification.config());
             TxnLimitField.write(notification.maxTxnBytes(), out);
             FailoverFlag.write(notification.suspectsLeader(), out);
+            notification.report().write(out);
         }
         return out.toByteArray();
     }
@@ -86,7 +88,8 @@ public final class ElectionCodec {
             return new ElectionNotification(state, vote, version, "");
         }
         String config = in.readNonNullString("configuration of a notification");
-        return new ElectionNotification(state, vote, version, config, TxnLimitField.read(in), FailoverFlag.read(in));
+        return new ElectionNotification(
+                state, vote, version, config, TxnLimitField.read(in), FailoverFlag.read(in), PeerReport.read(in));
     }
 
     private static ServerState readState(JuteReader in) {

@@ -7,7 +7,18 @@ package io.quorate.protocol.peer;
 /// @param maxTxnBytes the largest txn that the sender can read; 0 if not sent (ZooKeeper never sends it)
 /// @param suspectsLeader whether the sender still follows the leader in `vote`, but has stopped receiving its packets
 public record ElectionNotification(
-        ServerState state, Vote vote, int formatVersion, String config, int maxTxnBytes, boolean suspectsLeader) {
+        ServerState state,
+        Vote vote,
+        int formatVersion,
+        String config,
+        int maxTxnBytes,
+        boolean suspectsLeader,
+        PeerReport report) {
+    public ElectionNotification(
+            ServerState state, Vote vote, int formatVersion, String config, int maxTxnBytes, boolean suspectsLeader) {
+        this(state, vote, formatVersion, config, maxTxnBytes, suspectsLeader, PeerReport.NONE);
+    }
+
     public ElectionNotification(ServerState state, Vote vote, int formatVersion, String config, int maxTxnBytes) {
         this(state, vote, formatVersion, config, maxTxnBytes, false);
     }

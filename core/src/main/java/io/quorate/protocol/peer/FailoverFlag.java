@@ -22,6 +22,6 @@ final class FailoverFlag {
     }
 
     static boolean read(JuteReader in) {
-        return in.remaining() >= Long.BYTES && in.readLong() == MARKER;
+        return in.skipMarker(MARKER);
     }
 }

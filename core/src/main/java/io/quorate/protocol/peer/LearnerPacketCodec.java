@@ -28,8 +28,8 @@ import java.util.OptionalLong;
 /// HANDOVERREQUEST             -1                           long successor
 /// ```
 ///
-/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField}
-/// and a {@link FailoverFlag}.
+/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField},
+/// a {@link FailoverFlag} and a {@link PeerReport}.
 final class LearnerPacketCodec {
     private static final int TOUCH_BYTES = 12;
     private static final int OLDEST_PROTOCOL_VERSION = 1;
@@ -90,7 +90,8 @@ final class LearnerPacketCodec {
                 protocolVersion,
                 configVersion,
                 TxnLimitField.read(data),
-                FailoverFlag.read(data));
+                FailoverFlag.read(data),
+                PeerReport.read(data));
     }
 
     private static void writeLearnerInfo(PeerMessage.LearnerInfo info, JuteWriter out) {
@@ -101,6 +102,7 @@ final class LearnerPacketCodec {
         out.writeLong(info.configVersion());
         TxnLimitField.write(info.maxTxnBytes(), out);
         FailoverFlag.write(info.supportsFailover(), out);
+        info.report().write(out);
         Packet.endData(begin, List.of(), out);
     }
 

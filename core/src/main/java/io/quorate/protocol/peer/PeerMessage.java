@@ -33,8 +33,28 @@ public sealed interface PeerMessage {
             int protocolVersion,
             long configVersion,
             int maxTxnBytes,
-            boolean supportsFailover)
+            boolean supportsFailover,
+            PeerReport report)
             implements FromLearner {
+        public LearnerInfo(
+                boolean observer,
+                long acceptedEpoch,
+                ServerId server,
+                int protocolVersion,
+                long configVersion,
+                int maxTxnBytes,
+                boolean supportsFailover) {
+            this(
+                    observer,
+                    acceptedEpoch,
+                    server,
+                    protocolVersion,
+                    configVersion,
+                    maxTxnBytes,
+                    supportsFailover,
+                    PeerReport.NONE);
+        }
+
         public LearnerInfo(
                 boolean observer,
                 long acceptedEpoch,

@@ -24,7 +24,7 @@ final class TxnLimitField {
 
     /// Returns 0 if the message has no limit.
     static int read(JuteReader in) {
-        boolean present = in.remaining() >= Long.BYTES + Integer.BYTES && in.readLong() == MARKER;
+        boolean present = in.remaining() >= Long.BYTES + Integer.BYTES && in.skipMarker(MARKER);
         return present ? Math.max(0, in.readInt()) : 0;
     }
 }

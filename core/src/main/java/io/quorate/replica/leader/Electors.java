@@ -75,7 +75,11 @@ public final class Electors {
         membership.configurations().voterIds().stream()
                 .filter(voter -> election.isElectedBy(voter) && !lost.contains(voter))
                 .forEach(servers::add);
-        learners.stream().map(Learner::server).filter(Objects::nonNull).forEach(servers::add);
+        learners.stream()
+                .filter(learner -> learner.stage() != Learner.Stage.AWAITING_ADMISSION)
+                .map(Learner::server)
+                .filter(Objects::nonNull)
+                .forEach(servers::add);
         return membership.config().isQuorum(servers) || oracle.applies();
     }
 }

@@ -29,6 +29,8 @@ public final class Learner {
         CONNECTED,
         /// FOLLOWERINFO received.
         INFO_RECEIVED,
+        /// The learner is rejoining, and waits for its {@link Admissions admission}.
+        AWAITING_ADMISSION,
         /// LEADERINFO sent.
         EPOCH_PROPOSED,
         /// ACKEPOCH received.
@@ -308,6 +310,10 @@ public final class Learner {
 
     long nextPingNumber() {
         return ++pingsSent;
+    }
+
+    long pingsSent() {
+        return pingsSent;
     }
 
     void onPingReply() {

@@ -282,7 +282,8 @@ public final class Following implements Role {
                 Learner.PROTOCOL_VERSION,
                 context.membership().config().version(),
                 context.peerTxnLimits().ownBytes(),
-                true));
+                true,
+                context.standing().report()));
     }
 
     private void onPacket(PeerMessage.FromLeader message) {
@@ -364,7 +365,14 @@ public final class Following implements Role {
             fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
                     leader, epoch, history.acceptedEpoch()));
-        } else if (epoch == history.acceptedEpoch()) {
+            return;
+        }
+        if (epoch < context.members().recoveredEpoch()) {
+            fail(Sentence.of("leader %s has a history from before the recovery", leader));
+            return;
+        }
+        context.standing().onAdmitted();
+        if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
         } else {
             phase = Phase.SAVING_ACCEPTED_EPOCH;

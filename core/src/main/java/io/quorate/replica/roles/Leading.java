@@ -12,6 +12,7 @@ import io.quorate.replica.LinkId;
 import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.leader.Admissions;
 import io.quorate.replica.leader.Broadcast;
 import io.quorate.replica.leader.Electors;
 import io.quorate.replica.leader.HandOver;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The role of the leader: agree on a new epoch with a quorum, synchronize the quorum with this server's history,
@@ -70,9 +72,12 @@ public final class Leading implements Role {
     private final Heartbeats heartbeats;
     private final HandOver handOver;
     private final Electors electors;
+    private final Admissions admissions;
 
     /// After a handover, a quorum must have connected by this time.
     private final long contactByNanos;
+
+    private final BiConsumer<Learner, PeerMessage.LearnerInfo> admit = this::admit;
 
     private Phase phase = Phase.DISCOVERY;
     private long phaseEndsAtNanos;
@@ -107,6 +112,7 @@ public final class Leading implements Role {
         heartbeats = new Heartbeats(context, pipeline, proposals);
         handOver = new HandOver(context, proposals, heartbeats);
         electors = new Electors(context, learners.values());
+        admissions = new Admissions(context, learners.values(), heartbeats);
         newLeaderAcks.add(settings.self());
     }
 
@@ -180,6 +186,7 @@ public final class Leading implements Role {
             // Send UPTODATE first, so that these learners can confirm the leadership for syncs.
             sendUpToDate();
             failure = broadcast.confirmSyncs();
+            admissions.admitConfirmed(admit);
             if (failure == null && !proposals.isClosed() && !membership.config().mayLead(settings.self())) {
                 // An earlier leader proposed this configuration. A quorum has it now, so this server can step down.
                 failure = Sentence.of("the active configuration does not allow it to lead");
@@ -247,6 +254,14 @@ public final class Leading implements Role {
                 .toList()
                 .forEach(this::drop);
         learner.onLearnerInfo(info);
+        if (!admissions.defer(learner, info)) {
+            admit(learner, info);
+        } else if (phase != Phase.BROADCAST && discovery.reliesOn(info.server())) {
+            failure = Sentence.of("server %s has lost its data since it joined this epoch", info.server());
+        }
+    }
+
+    private void admit(Learner learner, PeerMessage.LearnerInfo info) {
         boolean member = membership.configurations().member(info.server()) != null;
         if (member) {
             context.recordAcceptedEpoch(info.acceptedEpoch());

@@ -7,6 +7,8 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Rejoining;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.state.History;
@@ -39,6 +41,8 @@ public final class Looking implements Role {
     private boolean hasStalled;
     private boolean enteredReadOnly;
     private long notBeforeNanos = Long.MIN_VALUE;
+    private long giveUpAtNanos = Long.MAX_VALUE;
+    private boolean hasGivenUp;
     private @Nullable Configurations electionConfigs;
 
     public Looking(ServerContext context, RequestPipeline pipeline) {
@@ -71,6 +75,13 @@ public final class Looking implements Role {
     static Looking after(ServerContext context, RequestPipeline pipeline, long delayNanos) {
         Looking looking = new Looking(context, pipeline);
         looking.notBeforeNanos = context.clock().nowNanos() + delayNanos;
+        return looking;
+    }
+
+    /// For a server that has lost its full right to vote. It withdraws its vote at once, even if its disk is busy.
+    static Looking withoutVote(ServerContext context, RequestPipeline pipeline) {
+        Looking looking = new Looking(context, pipeline);
+        looking.lookForLeader();
         return looking;
     }
 
@@ -120,7 +131,7 @@ public final class Looking implements Role {
 
     private Role advance() {
         hasStalled |= context.disk().isTooSlowToLead();
-        if (pipeline.isHolding() && (context.disk().isStalled() || context.needsSnapshot())) {
+        if (pipeline.isHolding() && (context.disk().isStalled() || context.needsSnapshot() || !context.mayVote())) {
             // This server will not be back soon, or its clients have seen a wrong state.
             pipeline.close();
         }
@@ -135,6 +146,7 @@ public final class Looking implements Role {
             election.leadAlone();
         }
         if (election.isSearching()) {
+            giveUpWithoutQuorum();
             return tryEnterReadOnly()
                     ? new ReadOnly(settings, context.localSessions(), context.outbox(), pipeline, this)
                     : this;
@@ -148,6 +160,23 @@ public final class Looking implements Role {
                 new Following(context, pipeline, election.vote().leader(), contactByNanos);
             case LOOKING -> this;
         };
+    }
+
+    /// A damaged server waits `initLimit` before it gives up, because a recovered server may be starting.
+    private void giveUpWithoutQuorum() {
+        Rejoining rejoining = context.standing().rejoining(false);
+        if (hasGivenUp
+                || rejoining.reason() != Rejoin.DAMAGED
+                || !rejoining.lacksQuorum()
+                || !rejoining.servers().contains(settings.self())) {
+            giveUpAtNanos = Long.MAX_VALUE;
+        } else if (giveUpAtNanos == Long.MAX_VALUE) {
+            giveUpAtNanos = clock.nowNanos() + clock.ticksNanos(settings.initLimitTicks());
+        } else if (clock.nowNanos() >= giveUpAtNanos) {
+            hasGivenUp = true;
+            giveUpAtNanos = Long.MAX_VALUE;
+            context.outbox().emit(new Effect.CannotRejoin(rejoining.servers()));
+        }
     }
 
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
@@ -210,8 +239,11 @@ public final class Looking implements Role {
 
     private void lookForLeader() {
         electionConfigs = context.membership().configurations();
-        election.lookForLeader(
-                context.mayVote() ? history.lastLogged() : Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
+        switch (context.standing().right()) {
+            case FULL -> election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
+            case SUPPORT -> election.supportRecovery(context.members().recoveredEpoch(), clock.nowNanos());
+            case NONE -> election.lookForLeader(Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
+        }
     }
 
     @Override
@@ -225,7 +257,7 @@ public final class Looking implements Role {
             return clock.nowNanos() < notBeforeNanos ? notBeforeNanos : Long.MAX_VALUE;
         }
         boolean awaitsReadOnly = settings.service().readOnlyMode() && clock.nowNanos() < readOnlyAtNanos;
-        long electionNanos = election.wakeAtNanos();
+        long electionNanos = Math.min(election.wakeAtNanos(), giveUpAtNanos);
         return awaitsReadOnly ? Math.min(readOnlyAtNanos, electionNanos) : electionNanos;
     }
 

@@ -6,9 +6,11 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
+import io.quorate.replica.MemoryUse;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.SessionsAndWatches;
@@ -116,6 +118,7 @@ public final class Replica {
         transitionTo(role.step(event));
         context.disk().check();
         if (role.isBroadcasting()) {
+            context.standing().announceNews();
             reportRestoreResult();
             Tree tree = history.tree();
             if (snapshotSchedule.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
@@ -139,6 +142,7 @@ public final class Replica {
             case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
             case Event.NotificationReceived(var from, var notification) -> {
                 recordTxnLimit(from, notification.maxTxnBytes());
+                onReport(from, notification.report());
                 if (adoptNewerConfig(notification)) {
                     // Before the vote is counted, as the new configuration may add or remove this server as a voter.
                     transitionTo(role.step(event));
@@ -162,11 +166,20 @@ public final class Replica {
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
             case Event.RestoreRequested(var tree) -> restore(tree);
-            case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) ->
+            case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> {
                 recordTxnLimit(info.server(), info.maxTxnBytes());
+                onReport(info.server(), info.report());
+            }
             case Event.LinkEvent ignored -> {
                 // The role handles it.
             }
+        }
+    }
+
+    /// Runs before a vote is counted, as the report may show that this server must not vote.
+    private void onReport(ServerId server, PeerReport report) {
+        if (context.standing().onReport(server, report)) {
+            transitionTo(Looking.withoutVote(context, pipeline));
         }
     }
 
@@ -283,7 +296,9 @@ public final class Replica {
                 membership.config(),
                 tree.pastDigests(),
                 pipeline.isHolding(),
-                role.inSync());
+                role.inSync(),
+                context.standing().rejoining(role.isBroadcasting()),
+                MemoryUse.UNKNOWN);
     }
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.

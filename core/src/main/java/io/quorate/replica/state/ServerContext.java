@@ -31,6 +31,8 @@ public final class ServerContext {
     private final Election election;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
+    private final Members members;
+    private final Standing standing;
     private final Oracle oracle;
     private final DiskWatchdog disk;
     private final ListeningTime listening;
@@ -38,7 +40,7 @@ public final class ServerContext {
     private final LocalSessions localSessions;
     private final SplittableRandom random;
     private final ObserverMasterChoice masters;
-    private boolean mayVote;
+
     private boolean needsSnapshot;
     private boolean neededForQuorum;
     private long maxAcceptedEpoch;
@@ -53,11 +55,13 @@ public final class ServerContext {
         outbox = new Outbox();
         var recent = new RecentTxns(settings.recentTxns(), peers.syncs().recentBytes(), settings.txnCacheBytes());
         history = new History(recovered, recent, settings.service().watchHistoryBytes(), outbox);
-        mayVote = recovered.mayVote();
+
         peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.peerTxnLimits());
         var backoff = new Election.ResendBackoff(peers.minRepeatMillis(), peers.maxRepeatMillis());
         election = new Election(settings.self(), configurations, backoff, peerTxnLimits.ownBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
+        members = new Members(settings, recovered, membership, outbox);
+        standing = new Standing(settings, recovered, history, membership, members, election, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
@@ -100,6 +104,14 @@ public final class ServerContext {
         return peerTxnLimits;
     }
 
+    public Members members() {
+        return members;
+    }
+
+    public Standing standing() {
+        return standing;
+    }
+
     public Oracle oracle() {
         return oracle;
     }
@@ -120,16 +132,16 @@ public final class ServerContext {
         return localSessions;
     }
 
-    /// Whether this server may vote: it has a history, was initialized as a new server, or has been synchronized.
+    /// Whether this server has everything that it has acknowledged, so that it may vote and lead.
     public boolean mayVote() {
-        return mayVote;
+        return standing.right() == Standing.Right.FULL;
     }
 
     public void markSynchronized() {
-        if (!mayVote) {
+        if (!mayVote()) {
             skipLiveSessionIds();
         }
-        mayVote = true;
+        standing.onSynchronized();
     }
 
     /// Whether this server's history has diverged from the leader's, so that only a snapshot can repair it.

@@ -81,6 +81,11 @@ public final class Discovery {
         return Verdict.COUNTED;
     }
 
+    /// Whether the new epoch rests on a report or a promise of `learner`.
+    public boolean reliesOn(ServerId learner) {
+        return reported.contains(learner) || acknowledged.contains(learner);
+    }
+
     /// Whether a quorum has accepted the new epoch.
     public boolean hasQuorum() {
         return config.isQuorum(acknowledged);

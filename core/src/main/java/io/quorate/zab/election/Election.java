@@ -6,6 +6,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.Configurations;
@@ -77,6 +78,7 @@ public final class Election {
     private long lowerRoundAtNanos = Long.MIN_VALUE;
     private Candidacy candidacy = new Candidacy();
     private @Nullable Sentence lastCount;
+    private PeerReport report = PeerReport.NONE;
 
     /// @param maxTxnBytes the largest txn that this server can read; its notifications report this limit
     public Election(
@@ -108,10 +110,27 @@ public final class Election {
         eligibility.setConfigurations(configurations);
     }
 
+    /// Sets what later notifications say about this server.
+    public void setReport(PeerReport current) {
+        report = current;
+    }
+
     /// Starts a new round. The server votes for itself or, if it is not a voter, for no candidate.
     ///
     /// @param lastZxid the last durable zxid, or {@link Zxid#UNKNOWN} if this server must not vote
     public void lookForLeader(Zxid lastZxid, long currentEpoch, long nowNanos) {
+        eligibility.reset(0);
+        beginSearch(lastZxid, currentEpoch, nowNanos);
+    }
+
+    /// Starts a new round in which the server is no candidate, and votes only for a history of `recoveredEpoch` or
+    /// later.
+    public void supportRecovery(long recoveredEpoch, long nowNanos) {
+        eligibility.reset(recoveredEpoch);
+        beginSearch(Zxid.ZERO, 0, nowNanos);
+    }
+
+    private void beginSearch(Zxid lastZxid, long currentEpoch, long nowNanos) {
         state = ServerState.LOOKING;
         searching = true;
         alone = false;
@@ -125,17 +144,16 @@ public final class Election {
         resendIntervalNanos = backoff.first();
         resendAtNanos = nowNanos + resendIntervalNanos;
         finalizeAtNanos = Long.MAX_VALUE;
-        eligibility.reset();
         candidacy = new Candidacy();
-        if (!configurations.current().isVoter(self)) {
+        if (initial.leader().equals(NO_CANDIDATE)) {
             output.explain(
                     Sentence.of("round %d: is not a candidate, and asks the other servers for the leader", round));
         } else if (mayVote()) {
             output.explain(Sentence.of(
                     "round %d: votes for itself (history up to zxid %s of epoch %d)", round, lastZxid, currentEpoch));
         } else {
-            output.explain(Sentence.of(
-                    "has no data and was not initialized as a new server: waits for the others to elect a leader"));
+            output.explain(
+                    Sentence.of("may have lost data, and does not vote: waits for the others to elect a leader"));
         }
         propose(initial);
         countVotes(nowNanos);
@@ -209,7 +227,7 @@ public final class Election {
     /// its vote if it is already looking. ZooKeeper's followers ignore the question.
     public void suspectLeader() {
         ElectionNotification notification = new ElectionNotification(
-                state, currentVote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes, true);
+                state, currentVote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes, true, report);
         configurations.voterIds().stream()
                 .filter(voter -> !voter.equals(self) && !voter.equals(currentVote.leader()))
                 .forEach(voter -> output.send(voter, notification));
@@ -304,9 +322,13 @@ public final class Election {
                 output.explain(Sentence.of("%s is no longer a candidate: starts a new round", from));
                 startNewRound(nowNanos);
             } else {
+                answerSupporter(from, notification);
                 countVotes(nowNanos);
             }
             return;
+        }
+        if (notification.report().rejoining() && notification.state() != ServerState.LOOKING) {
+            return; // a rejoining follower confirms no leader
         }
         ReceivedVote received =
                 new ReceivedVote(from, notification.state(), notification.vote(), notification.formatVersion());
@@ -316,6 +338,16 @@ public final class Election {
             case OBSERVING -> {
                 // Observers do not vote.
             }
+        }
+    }
+
+    /// A server that has just learned of a recovery has started a new round, and has forgotten this server's vote.
+    private void answerSupporter(ServerId from, ElectionNotification notification) {
+        if (notification.report().recoveredEpoch() > 0
+                && notification.state() == ServerState.LOOKING
+                && proposal.leader().equals(self)
+                && mayVote()) {
+            output.send(from, notification(ServerState.LOOKING, proposal));
         }
     }
 
@@ -509,7 +541,7 @@ public final class Election {
 
     private ElectionNotification notification(ServerState senderState, Vote vote) {
         return new ElectionNotification(
-                senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes);
+                senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes, false, report);
     }
 
     private static Vote withRound(Vote vote, long round) {

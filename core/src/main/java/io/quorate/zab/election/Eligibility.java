@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Decides which servers may be elected while a reconfiguration is proposed that some servers may not know.
-/// Without a pending reconfiguration, the better vote simply wins.
+/// Without a pending reconfiguration or a recovery, the better vote simply wins.
 final class Eligibility {
     /// The leader id in the vote of a server that is not a candidate.
     static final ServerId NO_CANDIDATE = new ServerId(Long.MIN_VALUE);
@@ -24,6 +24,8 @@ final class Eligibility {
     private final Set<ServerId> looking = new TreeSet<>();
 
     private Configurations configurations;
+    /// Above 0 while this server only supports the history that was recovered in this epoch.
+    private long recoveredEpoch;
 
     Eligibility(ServerId self, Configurations configurations, ReceivedVotes votes) {
         this.self = self;
@@ -35,7 +37,8 @@ final class Eligibility {
         configurations = updated;
     }
 
-    void reset() {
+    void reset(long supportedEpoch) {
+        recoveredEpoch = supportedEpoch;
         looking.clear();
     }
 
@@ -51,7 +54,7 @@ final class Eligibility {
     /// so that every other vote is better. This includes a server that is a voter only in the proposed
     /// configuration.
     Vote initialVote(Zxid lastZxid, long round, long currentEpoch) {
-        if (configurations.current().isVoter(self)) {
+        if (configurations.current().isVoter(self) && recoveredEpoch == 0) {
             return new Vote(self, lastZxid, round, currentEpoch);
         }
         return configurations.current().isObserver(self)
@@ -68,9 +71,11 @@ final class Eligibility {
                 && (configurations.isIndispensable(vote.leader()) || votes.isChangeAbandoned());
     }
 
-    /// Whether the candidate may lead only in a proposed configuration that cannot have been committed.
+    /// Whether the candidate has an abandoned history, or may lead only in a proposed configuration that cannot have
+    /// been committed.
     boolean isIneligible(Vote vote) {
-        return votes.isChangeAbandoned() && !configurations.current().mayLead(vote.leader());
+        return (recoveredEpoch > 0 && vote.peerEpoch() < recoveredEpoch)
+                || (votes.isChangeAbandoned() && !configurations.current().mayLead(vote.leader()));
     }
 
     /// Whether this server must become a candidate although it is a voter only in the proposed configuration. If
@@ -78,6 +83,7 @@ final class Eligibility {
     /// additional txns may have been committed in the new configuration.
     boolean mustBecomeCandidate(Vote proposal) {
         return proposal.leader().equals(NO_CANDIDATE)
+                && recoveredEpoch == 0
                 && !configurations.current().isObserver(self)
                 && configurations.lastSeen().mayLead(self)
                 && isQuorumLooking()

@@ -122,6 +122,8 @@ public final class StorageWork {
                         .save(configurations);
             case Effect.SavePeerTxnLimits(var bytes) ->
                 directory.peerTxnLimits().write(bytes);
+            case Effect.SaveRoster ignored -> {}
+            case Effect.SaveRejoin ignored -> {}
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);

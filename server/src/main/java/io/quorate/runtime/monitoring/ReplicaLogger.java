@@ -122,6 +122,8 @@ public final class ReplicaLogger {
                 LOG.info("No handover of the leadership: {}", reason);
                 onHandOverRefused.accept(reason);
             }
+            case Effect.CannotRejoin(var servers) ->
+                LOG.error("The servers {} have lost their data, and the others are no quorum", servers);
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);

@@ -104,7 +104,6 @@ final class DataCentersTest {
     }
 
     private static boolean saysThatItWaits(Member member) throws IOException {
-        return member.logLines().stream()
-                .anyMatch(line -> line.contains("has no data and was not initialized as a new server"));
+        return member.logLines().stream().anyMatch(line -> line.contains("may have lost data, and does not vote"));
     }
 }

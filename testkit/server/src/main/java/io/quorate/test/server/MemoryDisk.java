@@ -58,6 +58,8 @@ final class MemoryDisk implements ServerDisk {
             }
             case Effect.SaveConfigurations ignored ->
                 throw Invariant.violation("%s is handled by the server, not by its disk", order);
+            case Effect.SaveRoster ignored -> null;
+            case Effect.SaveRejoin ignored -> null;
             case Effect.SavePeerTxnLimits(var bytes) -> {
                 peerTxnLimits = bytes;
                 yield null;

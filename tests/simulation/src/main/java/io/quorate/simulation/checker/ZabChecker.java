@@ -282,6 +282,8 @@ public final class ZabChecker implements SimulationListener {
             case Effect.SendToClient _,
                     Effect.TakeSnapshot _,
                     Effect.SavePeerTxnLimits _,
+                    Effect.SaveRoster _,
+                    Effect.SaveRejoin _,
                     Effect.CloseConnection _,
                     Effect.EvaluateSaslToken _,
                     Effect.EndSaslExchange _,

@@ -169,7 +169,12 @@ public final class ModelDisk implements ForeignServer {
                 done.accept(new Event.SnapshotInstalled(tree.zxid()));
             }
             case Effect.TakeSnapshot(Tree tree) -> pendingSnapshots.add(tree);
-            case Effect.ReplaceState _, Effect.Append _, Effect.SaveConfigurations _, Effect.SavePeerTxnLimits _ -> {
+            case Effect.ReplaceState _,
+                    Effect.Append _,
+                    Effect.SaveConfigurations _,
+                    Effect.SavePeerTxnLimits _,
+                    Effect.SaveRoster _,
+                    Effect.SaveRejoin _ -> {
                 // Handled elsewhere, or never used by the model.
             }
         }

@@ -1,0 +1,60 @@
+package io.quorate.protocol.peer;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.MalformedException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a server tells the others about itself and the ensemble's past, at the end of a message:
+///
+/// ```
+/// long MARKER, boolean rejoining, long recoveredEpoch, long memoryLimitBytes, int count, { long formerMember }...
+/// ```
+///
+/// ZooKeeper and earlier releases ignore these trailing bytes, and never send them.
+///
+/// @param rejoining whether the sender may lack txns that it has acknowledged, and must not count for a quorum
+/// @param recoveredEpoch the epoch with which the latest recovery began; 0 if the sender knows of none
+/// @param memoryLimitBytes the largest tree that the sender can hold; 0 for no limit
+/// @param formerMembers the voters that are known to have had a leader's history since that recovery
+public record PeerReport(boolean rejoining, long recoveredEpoch, long memoryLimitBytes, List<ServerId> formerMembers) {
+    public static final PeerReport NONE = new PeerReport(false, 0, 0, List.of());
+
+    private static final long MARKER = 0x51756f7261746534L;
+
+    public PeerReport {
+        formerMembers = List.copyOf(formerMembers);
+    }
+
+    void write(JuteWriter out) {
+        if (equals(NONE)) {
+            return;
+        }
+        out.writeLong(MARKER);
+        out.writeBoolean(rejoining);
+        out.writeLong(recoveredEpoch);
+        out.writeLong(memoryLimitBytes);
+        out.writeInt(formerMembers.size());
+        formerMembers.forEach(server -> out.writeLong(server.value()));
+    }
+
+    static PeerReport read(JuteReader in) {
+        if (!in.skipMarker(MARKER)) {
+            return NONE;
+        }
+        boolean rejoining = in.readBoolean();
+        long recoveredEpoch = in.readLong();
+        if (recoveredEpoch < 0 || recoveredEpoch > Integer.MAX_VALUE) {
+            throw new MalformedException(
+                    "recovery in epoch " + recoveredEpoch + "; expected 0 to " + Integer.MAX_VALUE);
+        }
+        long memoryLimitBytes = Math.max(0, in.readLong());
+        List<ServerId> formerMembers = new ArrayList<>();
+        for (int left = in.readCount(Long.BYTES); left > 0; left--) {
+            formerMembers.add(new ServerId(in.readLong()));
+        }
+        return new PeerReport(rejoining, recoveredEpoch, memoryLimitBytes, formerMembers);
+    }
+}

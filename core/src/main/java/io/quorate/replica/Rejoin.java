@@ -1,0 +1,13 @@
+package io.quorate.replica;
+
+/// Why a server may lack txns that it has acknowledged. Such a server is rejoining: it neither votes nor counts for a
+/// quorum until it has a leader's history on disk.
+public enum Rejoin {
+    NONE,
+    /// It has lost its data, and has received none or a part of it since.
+    EMPTY,
+    /// Its files are unusable. They stay untouched until a leader admits the server.
+    DAMAGED,
+    /// Its history is from before a recovery, which has abandoned it.
+    SUPERSEDED
+}

@@ -1,0 +1,22 @@
+package io.quorate.replica;
+
+import io.quorate.model.ServerId;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What a server remembers about its ensemble across restarts.
+///
+/// @param recoveredEpoch the epoch with which the latest recovery began; 0 if there was none
+/// @param formerMembers the voters that have had a leader's history since then. One that comes back empty has lost it
+/// @param memoryLimits the memory limit that each other server has reported, in bytes
+public record Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits) {
+    public static final Roster EMPTY = new Roster(0, Set.of(), Map.of());
+
+    public Roster {
+        formerMembers = Collections.unmodifiableSet(new TreeSet<>(formerMembers));
+        memoryLimits = Collections.unmodifiableMap(new TreeMap<>(memoryLimits));
+    }
+}

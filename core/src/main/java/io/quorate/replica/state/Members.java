@@ -1,0 +1,117 @@
+package io.quorate.replica.state;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.PeerReport;
+import io.quorate.replica.Effect;
+import io.quorate.replica.GuardSettings;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Roster;
+import io.quorate.replica.Settings;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What the servers tell each other in their {@link PeerReport}s: the latest recovery, the former members, who is
+/// rejoining, and the memory limits. Each server passes on the first two, so that one survivor is enough to know them.
+public final class Members {
+    /// Bounds the memory for non-members, because any peer can claim any server id.
+    private static final int MAX_NON_MEMBERS = 100;
+
+    private final ServerId self;
+    private final GuardSettings guards;
+    private final Membership membership;
+    private final Outbox outbox;
+    private final Set<ServerId> former = new TreeSet<>();
+    /// The other servers whose last report said that they are rejoining.
+    private final Set<ServerId> rejoining = new TreeSet<>();
+
+    private final Map<ServerId, Long> memoryLimits;
+    private long recoveredEpoch;
+    private Roster saved;
+
+    Members(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
+        self = settings.self();
+        guards = settings.guards();
+        this.membership = membership;
+        this.outbox = outbox;
+        saved = recovered.roster();
+        memoryLimits = new TreeMap<>(saved.memoryLimits());
+        // Otherwise an operator has removed or replaced the history on purpose, and has left the roster behind.
+        boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
+        if (fitsHistory && guards.healsFromPeers()) {
+            recoveredEpoch = saved.recoveredEpoch();
+            former.addAll(saved.formerMembers());
+        }
+    }
+
+    /// Records the report of another server. Call {@link #save} afterwards.
+    void onReport(ServerId from, PeerReport report) {
+        boolean isMember = membership.configurations().member(from) != null;
+        if (from.equals(self)) {
+            return;
+        }
+        if (report.memoryLimitBytes() == 0) {
+            memoryLimits.remove(from);
+        } else if (isMember || memoryLimits.size() < MAX_NON_MEMBERS) {
+            memoryLimits.put(from, report.memoryLimitBytes());
+        }
+        if (!isMember || !guards.healsFromPeers()) {
+            return;
+        }
+        if (report.rejoining()) {
+            rejoining.add(from);
+        } else {
+            rejoining.remove(from);
+        }
+        if (report.recoveredEpoch() > recoveredEpoch) {
+            recoveredEpoch = report.recoveredEpoch();
+            former.clear();
+        }
+        if (report.recoveredEpoch() == recoveredEpoch) {
+            report.formerMembers().forEach(this::addFormer);
+        }
+    }
+
+    void addFormer(ServerId server) {
+        if (guards.healsFromPeers() && membership.configurations().isVoter(server)) {
+            former.add(server);
+        }
+    }
+
+    /// Persists the roster if it has changed.
+    void save() {
+        former.removeIf(server -> membership.configurations().member(server) == null);
+        Roster roster = new Roster(recoveredEpoch, former, memoryLimits);
+        if (!roster.equals(saved)) {
+            saved = roster;
+            outbox.emit(new Effect.SaveRoster(roster));
+        }
+    }
+
+    PeerReport report(boolean isRejoining) {
+        return new PeerReport(
+                isRejoining && guards.healsFromPeers(), recoveredEpoch, guards.memoryLimitBytes(), List.copyOf(former));
+    }
+
+    /// The epoch with which the latest recovery began; 0 if none is known.
+    public long recoveredEpoch() {
+        return recoveredEpoch;
+    }
+
+    boolean isFormer(ServerId server) {
+        return former.contains(server);
+    }
+
+    /// The other servers that are known to be rejoining.
+    Set<ServerId> rejoining() {
+        return Collections.unmodifiableSet(rejoining);
+    }
+
+    /// The memory limit of each other server that has reported one, whether or not it is a member.
+    public Map<ServerId, Long> memoryLimits() {
+        return saved.memoryLimits();
+    }
+}

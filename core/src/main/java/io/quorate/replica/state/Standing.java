@@ -1,0 +1,173 @@
+package io.quorate.replica.state;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerReport;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Rejoining;
+import io.quorate.replica.Settings;
+import io.quorate.zab.election.Election;
+import io.quorate.zab.quorum.Configurations;
+import java.util.List;
+
+/// Whether this server may vote. It loses that right with its data, and regains it with a leader's history. The
+/// argument is in `docs/decisions/healing.md`.
+public final class Standing {
+    public enum Right {
+        /// It votes, and may lead.
+        FULL,
+        /// It is rejoining, but has acknowledged nothing since the latest recovery. So it can vote for a server of
+        /// the recovered history.
+        SUPPORT,
+        NONE
+    }
+
+    private final ServerId self;
+    private final History history;
+    private final Membership membership;
+    private final Members members;
+    private final Election election;
+    private final Outbox outbox;
+    private final boolean declaredNew;
+    private Rejoin reason;
+    private Right right;
+    private PeerReport report = PeerReport.NONE;
+    private boolean hasNews;
+
+    Standing(
+            Settings settings,
+            Recovered recovered,
+            History history,
+            Membership membership,
+            Members members,
+            Election election,
+            Outbox outbox) {
+        self = settings.self();
+        this.history = history;
+        this.membership = membership;
+        this.members = members;
+        this.election = election;
+        this.outbox = outbox;
+        declaredNew = recovered.declaredNew();
+        reason = recovered.rejoin();
+        right = Right.NONE;
+        updateRight();
+    }
+
+    public Right right() {
+        return right;
+    }
+
+    public Rejoin reason() {
+        return reason;
+    }
+
+    /// What this server tells the others.
+    public PeerReport report() {
+        return report;
+    }
+
+    /// Learns from another server's report.
+    ///
+    /// @return whether the right to vote has changed, so that the server must look for a leader again
+    public boolean onReport(ServerId from, PeerReport theirs) {
+        Right before = right;
+        members.onReport(from, theirs);
+        if (reason == Rejoin.NONE) {
+            checkOwnHistory(from);
+        }
+        // After the marker: a roster that does not fit the history of a voting server is ignored at the next start.
+        members.save();
+        updateRight();
+        return right != before;
+    }
+
+    private void checkOwnHistory(ServerId from) {
+        boolean isEmpty = history.currentEpoch() == 0 && history.lastLogged().equals(Zxid.ZERO);
+        if (history.currentEpoch() < members.recoveredEpoch()) {
+            begin(
+                    isEmpty ? Rejoin.EMPTY : Rejoin.SUPERSEDED,
+                    "Server %s reports a recovery in epoch %d, in which this server has not taken part"
+                            .formatted(from, members.recoveredEpoch()));
+        } else if (isEmpty && !declaredNew && members.isFormer(self) && mayHoldTheOnlyCopy()) {
+            begin(Rejoin.EMPTY, "Server %s knows this server as a former member, but its data is gone".formatted(from));
+        }
+    }
+
+    /// An empty vote is harmless if another voter is in every quorum, and thus has every committed txn.
+    private boolean mayHoldTheOnlyCopy() {
+        Configurations configurations = membership.configurations();
+        return configurations.voterIds().stream()
+                .noneMatch(voter -> !voter.equals(self) && configurations.isIndispensable(voter));
+    }
+
+    private void begin(Rejoin why, String cause) {
+        reason = why;
+        outbox.emit(new Effect.SaveRejoin(why));
+        outbox.warn(cause + ". It serves no clients and cannot lead until it has a leader's history");
+    }
+
+    private void updateRight() {
+        // A supporter stays one when it accepts the epoch of the leader that it has elected.
+        boolean isNewToHistory = history.acceptedEpoch() < members.recoveredEpoch() || right == Right.SUPPORT;
+        if (reason == Rejoin.NONE) {
+            right = Right.FULL;
+        } else {
+            right = isNewToHistory && !members.isFormer(self) ? Right.SUPPORT : Right.NONE;
+        }
+        PeerReport current = members.report(right == Right.NONE);
+        if (!current.equals(report)) {
+            report = current;
+            hasNews = true;
+            election.setReport(current);
+        }
+    }
+
+    /// A leader has admitted this server, which is about to write to its disk. Without the marker, a part of the
+    /// leader's history would look like a whole one after a crash.
+    public void onAdmitted() {
+        if (reason != Rejoin.NONE) {
+            outbox.emit(new Effect.SaveRejoin(reason));
+            reason = reason == Rejoin.DAMAGED ? Rejoin.EMPTY : reason;
+        }
+    }
+
+    /// This server has a leader's history and epoch on disk.
+    void onSynchronized() {
+        if (reason != Rejoin.NONE) {
+            reason = Rejoin.NONE;
+            outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
+        }
+        if (membership.configurations().voterIds().size() > 1) {
+            members.addFormer(self);
+        }
+        members.save();
+        updateRight();
+    }
+
+    /// Sends a changed report to the other voters. Without an election they would not get it.
+    public void announceNews() {
+        if (hasNews) {
+            hasNews = false;
+            election.announceState();
+        }
+    }
+
+    /// @param hasLeader whether this server is in the broadcast phase, so that a quorum evidently exists
+    public Rejoining rejoining(boolean hasLeader) {
+        if (reason == Rejoin.NONE && members.rejoining().isEmpty()) {
+            return Rejoining.NONE;
+        }
+        List<ServerId> voters = membership.config().voterIds();
+        List<ServerId> without = voters.stream()
+                .filter(voter -> voter.equals(self)
+                        ? right == Right.NONE
+                        : members.rejoining().contains(voter))
+                .toList();
+        List<ServerId> others =
+                voters.stream().filter(voter -> !without.contains(voter)).toList();
+        return new Rejoining(reason, without, !hasLeader && !membership.config().isQuorum(others));
+    }
+}

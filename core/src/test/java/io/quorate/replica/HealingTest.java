@@ -1,0 +1,275 @@
+package io.quorate.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ServerState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Servers that have lost their data, and ensembles that go on from a survivor.
+final class HealingTest {
+    private static final int LONG_ENOUGH_MILLIS = 25_000;
+    private static final long RECOVERED_EPOCH = 1000;
+
+    enum Loss {
+        EMPTY,
+        DAMAGED
+    }
+
+    private LockstepEnsemble ensemble = guarded(3);
+
+    private static LockstepEnsemble guarded(int size) {
+        LockstepEnsemble ensemble = new LockstepEnsemble(size);
+        ensemble.guards = new GuardSettings(true, 0);
+        return ensemble;
+    }
+
+    private void write(long server, String path) {
+        TestClient client = ensemble.open(server);
+        client.create(path);
+        ensemble.settle();
+        assertThat(client.acknowledged).containsExactly(path);
+    }
+
+    /// Stops the server, which then has no usable data.
+    private void lose(long server, Loss loss) {
+        ensemble.kill(server);
+        if (loss == Loss.EMPTY) {
+            ensemble.server(server).disk.wipe();
+        } else {
+            ensemble.server(server).disk.isDamaged = true;
+        }
+    }
+
+    private void assertAllHave(String path) {
+        ensemble.passUntil(ensemble::allServe);
+        ensemble.pass(100);
+        for (long id : ensemble.servers.keySet()) {
+            assertThat(ensemble.tree(id).find(path)).as("%s on %s", path, id).isNotNull();
+            assertThat(ensemble.status(id).rejoining()).isEqualTo(Rejoining.NONE);
+            assertThat(ensemble.server(id).disk.rejoin).isEqualTo(Rejoin.NONE);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServerWithoutDataElectsNoLeaderThatLacksACommittedWrite(Loss loss) {
+        ensemble.begin();
+        ensemble.kill(1);
+        write(3, "/kept");
+        ensemble.kill(3);
+        lose(2, loss);
+
+        ensemble.start(1);
+        ensemble.start(2);
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.leader()).isNull();
+        assertThat(ensemble.status(1).rejoining().servers()).containsExactly(new ServerId(2));
+        assertThat(ensemble.server(2).disk.isDamaged).as("files are untouched").isEqualTo(loss == Loss.DAMAGED);
+        assertThat(ensemble.reports(Effect.CannotRejoin.class)).isEmpty();
+
+        ensemble.start(3);
+        assertAllHave("/kept");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aHealedServerVotesAgain(Loss loss) {
+        ensemble.begin();
+        write(3, "/kept");
+        lose(3, loss);
+        ensemble.start(3);
+        assertAllHave("/kept");
+
+        ensemble.kill(2);
+        ensemble.passUntilServing(1, 3);
+        write(1, "/later");
+    }
+
+    @Test
+    void aLeaderAdmitsARejoiningServerOnlyAfterAnotherVoterHasAnswered() {
+        ensemble.begin();
+        lose(1, Loss.DAMAGED);
+        ensemble.network.block(2, 3);
+
+        ensemble.start(1);
+        ensemble.pass(LockstepEnsemble.LEADER_TIMEOUT_MILLIS / 2);
+
+        assertThat(ensemble.status(1).state()).isEqualTo(ServerState.FOLLOWING);
+        assertThat(ensemble.server(1).disk.isDamaged).isTrue();
+        ensemble.heal();
+        assertAllHave("/zookeeper");
+    }
+
+    @Test
+    void aCrashDuringTheSynchronizationDoesNotRestoreTheVote() {
+        ensemble.begin();
+        write(3, "/kept");
+        lose(1, Loss.DAMAGED);
+        ensemble.onEvent = (server, event) -> {
+            if (event instanceof Event.SnapshotInstalled) {
+                ensemble.stuckDisks.add(server.id.value());
+            }
+        };
+        ensemble.start(1);
+        ensemble.passUntil(() -> ensemble.stuckDisks.contains(1L));
+        ensemble.kill(1, 3);
+        ensemble.onEvent = (_, _) -> {};
+        ensemble.stuckDisks.clear();
+
+        ensemble.start(1);
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.tree(1).find("/kept")).isNotNull();
+        assertThat(ensemble.leader()).isNull();
+    }
+
+    @Test
+    void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
+        ensemble = guarded(5);
+        ensemble.begin();
+        ensemble.kill(1);
+        lose(2, Loss.EMPTY);
+        ensemble.start(2);
+
+        assertThat(ensemble.passUntilServing(2)).isBetween(40_000, 41_000);
+    }
+
+    @Test
+    void aServerThatWasNeverStartedVotes() {
+        ensemble.start(1);
+        ensemble.start(2);
+        ensemble.passUntilServing(1, 2);
+        write(1, "/kept");
+        ensemble.kill(2);
+
+        ensemble.start(3);
+        ensemble.passUntilServing(1, 3);
+
+        assertThat(ensemble.tree(3).find("/kept")).isNotNull();
+    }
+
+    @Test
+    void aServerThatIsDeclaredNewVotes() {
+        ensemble.begin();
+        ensemble.kill(3);
+        lose(2, Loss.EMPTY);
+        ensemble.server(2).disk.declaredNew = true;
+
+        ensemble.start(2);
+        ensemble.passUntilServing(1, 2);
+
+        assertThat(ensemble.leaderId()).isEqualTo(1);
+    }
+
+    @Test
+    void oneOfTwoVotersMayComeBackEmpty() {
+        ensemble = guarded(2);
+        ensemble.begin();
+        write(2, "/kept");
+        lose(2, Loss.EMPTY);
+
+        ensemble.start(2);
+
+        assertAllHave("/kept");
+    }
+
+    @Test
+    void damagedServersGiveUpWithoutAQuorumAndKeepTheirFiles() {
+        ensemble.begin();
+        lose(2, Loss.DAMAGED);
+        lose(3, Loss.DAMAGED);
+
+        ensemble.startCrashedServers();
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.status(1).rejoining().lacksQuorum()).isTrue();
+        assertThat(ensemble.reportsOf(1, Effect.CannotRejoin.class)).isEmpty();
+        for (long id = 2; id <= 3; id++) {
+            assertThat(ensemble.reportsOf(id, Effect.CannotRejoin.class))
+                    .containsExactly(new Effect.CannotRejoin(List.of(new ServerId(2), new ServerId(3))));
+            assertThat(ensemble.server(id).disk.isDamaged).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void serversWithoutDataElectTheRecoveredSurvivor(Loss loss) {
+        ensemble.begin();
+        write(3, "/kept");
+        lose(2, loss);
+        lose(3, loss);
+        ensemble.startCrashedServers();
+        ensemble.pass(1000);
+        assertThat(ensemble.leader()).isNull();
+
+        recoverFrom(1);
+
+        assertAllHave("/kept");
+        assertThat(ensemble.leaderId()).isEqualTo(1);
+    }
+
+    @Test
+    void aLostMajorityThatComesBackGivesUpItsHistory() {
+        ensemble.begin();
+        write(3, "/kept");
+        ensemble.kill(1);
+        write(3, "/lost");
+
+        recoverFrom(1);
+
+        ensemble.passUntilServing(1);
+        assertAllHave("/kept");
+        assertThat(ensemble.tree(3).find("/lost")).isNull();
+        assertThat(ensemble.status(3).epoch()).isGreaterThan(RECOVERED_EPOCH);
+    }
+
+    @Test
+    void serversThatKnowOfARecoveryNeverElectEachOther() {
+        ensemble.begin();
+        // The survivor tells the others of the recovery, but never gets to synchronize them.
+        ensemble.onEffect = (_, effect) -> {
+            if (effect instanceof Effect.SaveRejoin) {
+                ensemble.stuckDisks.add(1L);
+            }
+        };
+        recoverFrom(1);
+        ensemble.pass(100);
+        ensemble.kill(1, 2, 3);
+
+        ensemble.start(2);
+        ensemble.start(3);
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.leader()).isNull();
+        assertThat(ensemble.status(2).rejoining().reason()).isEqualTo(Rejoin.SUPERSEDED);
+    }
+
+    @Test
+    void aLossAfterARecoveryCountsAgain() {
+        ensemble.begin();
+        recoverFrom(1);
+        ensemble.passUntilServing(1);
+        assertAllHave("/zookeeper");
+        ensemble.kill(3);
+        write(1, "/kept");
+        ensemble.kill(1);
+        lose(2, Loss.EMPTY);
+
+        ensemble.start(2);
+        ensemble.start(3);
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.leader()).isNull();
+    }
+
+    private void recoverFrom(long survivor) {
+        ensemble.kill(survivor);
+        ensemble.server(survivor).disk.recoverIn(RECOVERED_EPOCH);
+        ensemble.start(survivor);
+    }
+}

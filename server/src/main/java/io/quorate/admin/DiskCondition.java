@@ -81,6 +81,11 @@ public final class DiskCondition {
         failures.remove(work);
     }
 
+    /// Null unless the last run of `work` has failed.
+    public @Nullable String failure(Housekeeping work) {
+        return failures.get(work);
+    }
+
     public List<String> failures() {
         return List.copyOf(failures.values());
     }

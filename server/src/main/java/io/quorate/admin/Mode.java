@@ -2,10 +2,14 @@ package io.quorate.admin;
 
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
+import java.util.List;
 import java.util.Locale;
 
 /// The names of a server's role, as ZooKeeper prints them and tools parse them.
 public final class Mode {
+    public static final List<String> ALL =
+            List.of("leader", "follower", "observer", "standalone", "read-only", "looking");
+
     private Mode() {}
 
     public static String of(Status status) {

@@ -1,5 +1,6 @@
 package io.quorate.admin;
 
+import io.quorate.admin.conditions.Condition;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
@@ -11,6 +12,7 @@ import io.quorate.replica.Status;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -85,6 +87,21 @@ public interface ServerStats {
     /// Never waits for the disk.
     default DiskCondition diskCondition() {
         return DiskCondition.healthy();
+    }
+
+    /// Returns what needs attention, the most severe first and with details. Never waits.
+    default List<Condition> conditions() {
+        return List.of();
+    }
+
+    /// Returns the time until the first certificate of each key store and trust store expires.
+    default SortedMap<String, Long> certificateSecondsLeft() {
+        return Collections.emptySortedMap();
+    }
+
+    /// Returns the time since the ensemble's last backup; -1 if none is known.
+    default long backupAgeSeconds() {
+        return -1;
     }
 
     long logBytes();

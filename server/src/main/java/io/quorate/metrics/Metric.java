@@ -14,6 +14,7 @@ public enum Metric {
     OBSERVER_SYNC_TIME(Kind.TIMES),
     DIFF_COUNT(Kind.COUNTER),
     SNAP_COUNT(Kind.COUNTER),
+    DIGEST_MISMATCHES_COUNT(Kind.COUNTER),
 
     // ---- changes of leader; not in ZooKeeper
     HANDOVER_COUNT(Kind.COUNTER),

@@ -11,6 +11,7 @@ import io.quorate.runtime.audit.AuditLog;
 import io.quorate.runtime.audit.LoginLog;
 import io.quorate.runtime.clients.ClientPorts;
 import io.quorate.runtime.clients.SaslExchanges;
+import io.quorate.runtime.conditions.ConditionMonitor;
 import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -33,6 +34,7 @@ import io.quorate.runtime.loop.EffectExecutor;
 import io.quorate.runtime.loop.EventInbox;
 import io.quorate.runtime.loop.ReplicaLoop;
 import io.quorate.runtime.loop.ReplicaMetrics;
+import io.quorate.runtime.monitoring.CertificatesInUse;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.Monitors;
 import io.quorate.runtime.monitoring.ReplicaLogger;
@@ -101,6 +103,7 @@ final class ServerAssembly {
                 fatalErrors);
         startOracle(inbox);
         SnapshotRestorer restorer = new SnapshotRestorer(inbox::postWithoutBlocking);
+        ConditionMonitor.start(stats, recentEvents, shutdown);
         // The admin server starts first: scripts wait for the client port and then send HTTP requests.
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
@@ -130,6 +133,7 @@ final class ServerAssembly {
         stats.attach(loop);
         if (peers != null) {
             stats.attach(new ObserverLinks(peers.quorum()));
+            stats.certificates().watch(CertificatesInUse.Port.QUORUM, peers.encryption());
         }
         startDisk(snapshots, storage);
         if (audit != null) {

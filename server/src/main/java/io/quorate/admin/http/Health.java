@@ -4,6 +4,7 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import java.util.ArrayList;
@@ -36,8 +37,10 @@ public final class Health {
                 && !stats.diskCondition().isStalled();
     }
 
-    /// Returns the health report as JSON, with a sentence for each problem.
-    public String report() {
+    /// Returns the health report as JSON, with a sentence for each problem. The conditions do not affect `status`.
+    ///
+    /// @param withDetails whether the reader may see znodes, clients and files
+    public String report(boolean withDetails) {
         Status status = stats.status();
         if (!stats.diskCondition().isStalled()) {
             freeLogBytes = stats.freeLogBytes();
@@ -46,6 +49,12 @@ public final class Health {
         return Json.of(new Fields()
                 .with("status", problems.isEmpty() ? "ok" : isReady() ? "impaired" : "not serving")
                 .with("problems", problems)
+                .with(
+                        ConditionJson.LIST,
+                        stats.conditions().stream()
+                                .map(condition -> withDetails ? condition : condition.withoutDetail())
+                                .map(ConditionJson::fields)
+                                .toList())
                 .with("server_state", Mode.of(status))
                 .with(
                         "leader_id",

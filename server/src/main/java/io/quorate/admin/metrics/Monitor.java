@@ -79,6 +79,8 @@ public final class Monitor {
         monitor.put(
                 "quota_exceeded_error_per_namespace",
                 new NumberSet(stats.measurements().quotaRejections().snapshot(), true));
+        ConditionMetrics.emit(stats, monitor::put);
+        DiskMetrics.emit(stats.diskCondition(), monitor::put);
         UnsupportedMetrics.emit(monitor::put);
         return monitor.values;
     }

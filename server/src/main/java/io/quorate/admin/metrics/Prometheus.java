@@ -5,6 +5,7 @@ import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -17,6 +18,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSna
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSnapshot;
 import io.quorate.admin.Connections;
+import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Metric;
@@ -118,7 +120,20 @@ public final class Prometheus {
             }
         });
         snapshots.metricSnapshot(requests(connections.latencies()));
+        snapshots.metricSnapshot(role());
         return snapshots.build();
+    }
+
+    /// `mntr` has the role as text.
+    private MetricSnapshot role() {
+        String mode = Mode.of(stats.status());
+        GaugeSnapshot.Builder gauge =
+                GaugeSnapshot.builder().name("server_role").help("1 for the role of this server, 0 for the others.");
+        Mode.ALL.forEach(each -> gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .labels(labels(each.replace('-', '_')))
+                .value(each.equals(mode) ? 1 : 0)
+                .build()));
+        return gauge.build();
     }
 
     /// Exports a counter under both names: without `_total` as in ZooKeeper 3.9, and with it as in 3.10.

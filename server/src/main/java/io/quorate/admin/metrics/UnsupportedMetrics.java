@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 final class UnsupportedMetrics {
     private static final String COUNTERS = """
             add_dead_watcher_stall_time cnxn_closed_without_zk_server_running
-            dead_watchers_cleared dead_watchers_queued digest_mismatches_count
+            dead_watchers_cleared dead_watchers_queued
             ensemble_auth_fail ensemble_auth_skip ensemble_auth_success insecure_admin_count
             outstanding_changes_queued outstanding_changes_removed prep_processor_request_queued
             quit_leading_due_to_disloyal_voter request_commit_queued requests_not_forwarded_to_commit_processor

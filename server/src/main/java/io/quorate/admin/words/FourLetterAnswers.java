@@ -1,10 +1,15 @@
 package io.quorate.admin.words;
 
 import io.quorate.admin.Connections;
+import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
+import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
 import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.admin.metrics.Monitor;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
@@ -13,11 +18,13 @@ import io.quorate.replica.Status;
 import java.util.Collection;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the four-letter words: ZooKeeper's, and `hotp`.
+/// Answers the four-letter words: ZooKeeper's, `hotp` and `cond`.
 ///
-/// Only whitelisted words are executed; `srvr` is always allowed. While the server is not serving clients, most
+/// Only whitelisted words are executed; `srvr` and `cond` are always allowed. While the server is not serving clients,
+/// most
 /// words get ZooKeeper's "not currently serving requests" line.
 public final class FourLetterAnswers {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
@@ -28,6 +35,7 @@ public final class FourLetterAnswers {
     private static final String SET_TRACE_MASK = "stmk";
 
     public static final Set<String> KNOWN = Set.of(
+            ConditionJson.WORD,
             "conf",
             "cons",
             "crst",
@@ -50,7 +58,7 @@ public final class FourLetterAnswers {
             "wchs");
 
     private static final Set<String> ANSWERED_ALWAYS =
-            Set.of("ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", "telnet close");
+            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", "telnet close");
 
     private volatile Set<String> allowed;
     private final ServerStats stats;
@@ -67,7 +75,11 @@ public final class FourLetterAnswers {
     }
 
     public boolean allows(String word) {
-        return word.equals("srvr") || allowed.contains("*") || allowed.contains(word);
+        return word.equals("srvr") || word.equals(ConditionJson.WORD) || isListed(word);
+    }
+
+    private boolean isListed(String word) {
+        return allowed.contains("*") || allowed.contains(word);
     }
 
     /// Returns the text to send before the connection is closed; null for an unknown word.
@@ -100,6 +112,7 @@ public final class FourLetterAnswers {
                 version() + "Clients:\n" + lines(connections.rows(), ConnectionLine::brief) + "\n"
                         + server(connections);
             case "mntr" -> monitor(connections);
+            case ConditionJson.WORD -> conditions();
             case "conf" -> configuration();
             case "envi" -> "Environment:\n" + lines(Environment.lines(stats.version()), Function.identity());
             case "cons" -> lines(connections.rows(), ConnectionLine::full) + "\n";
@@ -159,6 +172,23 @@ public final class FourLetterAnswers {
         return lines(
                 Monitor.lines(stats, connections).entrySet(),
                 metric -> "zk_" + metric.getKey() + "\t" + metric.getValue());
+    }
+
+    private String conditions() {
+        var shown = stats.conditions().stream()
+                .map(condition -> showsDetail(condition) ? condition : condition.withoutDetail())
+                .map(ConditionJson::translatable)
+                .toList();
+        return Json.of(new Fields().with(ConditionJson.LIST, shown)) + "\n";
+    }
+
+    /// Details need `cond` itself on the whitelist, or a word that shows the same sort of thing.
+    private boolean showsDetail(Condition condition) {
+        return isListed(ConditionJson.WORD)
+                || Stream.of(ConditionKind.values())
+                        .filter(condition::is)
+                        .flatMap(kind -> kind.wordsWithDetail().stream())
+                        .anyMatch(this::isListed);
     }
 
     private String watches() {

@@ -8,6 +8,7 @@ import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
+import io.quorate.runtime.monitoring.CertificatesInUse.Port;
 import io.quorate.runtime.monitoring.ConnectionTranslation;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.Inbox;
@@ -85,7 +86,7 @@ public final class ClientPorts {
     /// Unusable keys prevent the start only if zoo.cfg itself enables TLS. A reconfiguration must not prevent it.
     private Encryption encryption(ServerConfig.ClientTls tls) {
         try {
-            return Encryption.required(TlsKeys.read(tls.settings()));
+            return stats.certificates().watch(Port.CLIENT, Encryption.required(TlsKeys.read(tls.settings())));
         } catch (ComponentStartException e) {
             Member own = own();
             if (tls.unified() || (tls.port() >= 0 && (own == null || own.secureClientAddress() == null))) {

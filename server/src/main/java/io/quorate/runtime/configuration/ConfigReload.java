@@ -46,6 +46,8 @@ public record ConfigReload(
             "connection_throttle_renew_session_weight",
             "slowRequestMillis",
             "fsync.warningthresholdms",
+            "certificateWarningDays",
+            "backupWarningHours",
             "4lw.commands.whitelist",
             "autopurge.purgeInterval",
             "autopurge.snapRetainCount");

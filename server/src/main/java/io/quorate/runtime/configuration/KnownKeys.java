@@ -26,7 +26,7 @@ final class KnownKeys {
             jute.maxbuffer jute.maxbuffer.extrasize skipACL DigestAuthenticationProvider.superDigest DigestAuthenticationProvider.digestAlg
             DigestAuthenticationProvider.enabled sessionRequireClientSASLAuth enforce.auth.enabled enforce.auth.schemes
             enableEagerACLCheck ensembleAuthName audit.enable audit.reads slowRequestMillis traceEndpoint
-            pathStats.enabled pathStats.initialDelay pathStats.delay pathStats.topPathMax
+            pathStats.enabled pathStats.initialDelay pathStats.delay pathStats.topPathMax certificateWarningDays backupWarningHours
             jvm.pause.monitor jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms jvm.pause.info-threshold.ms
             client.portUnification leaderServes linearizableReads watchHistoryBytes localSessionsEnabled
             localSessionsUpgradingEnabled readonlymode.enabled extensionOperations cnxTimeout electionPortBindRetry

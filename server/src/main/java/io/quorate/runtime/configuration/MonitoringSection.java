@@ -20,7 +20,7 @@ final class MonitoringSection {
 
     static Monitoring read(ConfigValues values) throws InvalidConfigException {
         MonitoringSection section = new MonitoringSection(values);
-        return new Monitoring(section.pauses(), section.pathReports(), section.traces());
+        return new Monitoring(section.pauses(), section.pathReports(), section.traces(), AgeWarnings.read(values));
     }
 
     private @Nullable PathReports pathReports() throws InvalidConfigException {

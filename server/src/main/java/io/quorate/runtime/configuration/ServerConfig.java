@@ -314,7 +314,13 @@ public record ServerConfig(
     public record Monitoring(
             @Nullable Pauses pauses,
             @Nullable PathReports pathReports,
-            @Nullable URI traces) {}
+            @Nullable URI traces,
+            AgeWarnings warnings) {
+        /// With the default warnings.
+        public Monitoring(@Nullable Pauses pauses, @Nullable PathReports pathReports, @Nullable URI traces) {
+            this(pauses, pathReports, traces, AgeWarnings.DEFAULT);
+        }
+    }
 
     /// The settings of the JVM pause monitor.
     ///

@@ -70,7 +70,8 @@ final class AdminPages implements WebHandler {
         return switch (path) {
             case "/live" -> probeResponse(health.isAlive(), "alive");
             case "/ready" -> probeResponse(health.isReady(), "ready");
-            case "/health" -> WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report());
+            case "/health" ->
+                WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
             case "/can-stop" -> canStop.answer(request);
             case "/metrics" -> metrics(prometheus, request);
             default ->

@@ -6,6 +6,7 @@ import io.quorate.admin.metrics.QuantileWindow;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
+import io.quorate.runtime.monitoring.CertificatesInUse.Port;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
@@ -62,7 +63,7 @@ public final class AdminPorts {
                     "admin.serverPort",
                     admin.host(),
                     admin.port(),
-                    encryption(admin.tls()),
+                    stats.certificates().watch(Port.ADMIN, encryption(admin.tls())),
                     admin.token() == null ? adminPages : TokenAuthenticator.with(admin.token(), adminPages));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
@@ -72,7 +73,7 @@ public final class AdminPorts {
                     metrics.tls() == null ? "metricsProvider.httpPort" : "metricsProvider.httpsPort",
                     metrics.host(),
                     metrics.port(),
-                    encryption(metrics.tls()),
+                    stats.certificates().watch(Port.METRICS, encryption(metrics.tls())),
                     request -> AdminPages.metrics(prometheus, request));
         }
     }

@@ -21,6 +21,12 @@ final class BrowserGuard {
         this.enabled = admin.token() == null && !httpsOnly && HostHeader.isLoopback(host);
     }
 
+    /// Whether the reply may show paths, sessions, clients or settings.
+    boolean allowsReading(WebRequest request) {
+        String hostHeader = request.header("host");
+        return !enabled || hostHeader == null || HostHeader.isOwn(hostHeader, host);
+    }
+
     /// @param isChange whether the request changes something; a page can send it even if it cannot read the reply
     void check(WebRequest request, boolean isChange) throws CommandRejectedException {
         if (!enabled) {

@@ -5,6 +5,8 @@ import io.quorate.admin.DiskCondition;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionTracker;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
@@ -64,6 +66,8 @@ public final class LiveServerStats implements ServerStats {
     private final RecentEvents recentEvents;
     private final String initialConfiguration;
     private final DiskUsage disk;
+    private final ConditionTracker conditions = new ConditionTracker(System::nanoTime, System::currentTimeMillis);
+    private final CertificatesInUse certificates = new CertificatesInUse();
     private final LeaderChanges leaderChanges = new LeaderChanges(this::status, this::post);
 
     private volatile Status status;
@@ -211,6 +215,29 @@ public final class LiveServerStats implements ServerStats {
     @Override
     public DiskCondition diskCondition() {
         return diskCondition;
+    }
+
+    /// The configuration in force, with the changes of a reload.
+    public ServerConfig config() {
+        return config;
+    }
+
+    public ConditionTracker conditionTracker() {
+        return conditions;
+    }
+
+    @Override
+    public List<Condition> conditions() {
+        return conditions.current();
+    }
+
+    public CertificatesInUse certificates() {
+        return certificates;
+    }
+
+    @Override
+    public SortedMap<String, Long> certificateSecondsLeft() {
+        return certificates.secondsLeft();
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.election.ElectionSettings;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
+import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.UnusableKeysException;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.TtlForms;
@@ -113,6 +114,10 @@ public final class Peers {
                 security,
                 inbox,
                 zxid -> new TreeReceiver(zxid, new TreeBuilder(forms)));
+    }
+
+    public Encryption encryption() {
+        return security.encryption();
     }
 
     private PeerSecurity security(ServerConfig config, LoginListener logins) {

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,11 @@ public final class Certificates {
         }
     }
 
+    /// When each store in use expires. Does not check whether the files have changed.
+    public List<Expiry> expiries(Instant now) {
+        return current.expiries(now);
+    }
+
     SslContext serverContext() {
         return current.accepting();
     }
@@ -90,7 +96,7 @@ public final class Certificates {
     /// running one may have read the files before they changed.
     ///
     /// @return completes when the contexts reflect the files as of this call; immediately if a check hangs
-    synchronized CompletableFuture<Void> refresh() {
+    public synchronized CompletableFuture<Void> refresh() {
         if (!checking) {
             // Not a virtual thread: a hanging file would block a carrier, which handshakes need.
             Thread.ofPlatform().name("certificates").daemon().start(this::runPendingChecks);

@@ -52,6 +52,11 @@ public final class Encryption {
         return new Encryption(certificates, true, dialPlain);
     }
 
+    /// Null for {@link #NONE}.
+    public @Nullable Certificates certificates() {
+        return certificates;
+    }
+
     /// Sets up TLS on an accepted connection.
     public void accept(Channel channel) {
         Certificates keys = certificates;

@@ -14,16 +14,20 @@ import java.security.cert.PKIXRevocationChecker.Option;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// The TLS contexts for one version of the stores. Each key has passed a trial handshake.
@@ -33,8 +37,10 @@ final class TlsContexts {
     private final SslContext accepting;
     private final SslContext connecting;
 
-    /// The certificate that each key store presented in its trial handshake.
-    private final Map<KeyFile, X509Certificate> presented = new LinkedHashMap<>();
+    /// The chain that each key store presented in its trial handshake.
+    private final Map<KeyFile, List<X509Certificate>> presented = new LinkedHashMap<>();
+
+    private final Map<KeyFile, List<X509Certificate>> trusted = new LinkedHashMap<>();
 
     /// @param contents the contents of all files in `settings`
     TlsContexts(TlsSettings settings, Map<KeyFile, StoreContent> contents) throws UnusableKeysException {
@@ -74,13 +80,20 @@ final class TlsContexts {
     /// Describes a certificate of this server that is not valid now; null if all are valid.
     @Nullable
     String validityProblem(Instant now) {
-        for (Map.Entry<KeyFile, X509Certificate> entry : presented.entrySet()) {
-            String problem = Validity.problem(entry.getValue(), now);
+        for (Map.Entry<KeyFile, List<X509Certificate>> entry : presented.entrySet()) {
+            String problem = Validity.problem(entry.getValue().getFirst(), now);
             if (problem != null) {
                 return "In the key store " + entry.getKey() + ", " + problem + ".";
             }
         }
         return null;
+    }
+
+    List<Expiry> expiries(Instant now) {
+        List<Expiry> expiries = new ArrayList<>();
+        presented.forEach((file, chain) -> expiries.add(Expiry.ofKeys(file, chain)));
+        trusted.forEach((file, certificates) -> expiries.add(Expiry.ofTrusted(file, certificates, now)));
+        return expiries;
     }
 
     private StoreContent content(KeyFile file) {
@@ -91,7 +104,7 @@ final class TlsContexts {
     /// may have a different CA. These contexts are never used on a socket.
     ///
     /// @param clientKeys the keys to test; null to test `serverKeys`
-    private X509Certificate trialHandshake(
+    private List<X509Certificate> trialHandshake(
             KeyFile file, KeyManagerFactory serverKeys, @Nullable KeyManagerFactory clientKeys)
             throws UnusableKeysException {
         TrustManagerFactory any = InsecureTrustManagerFactory.INSTANCE;
@@ -99,8 +112,9 @@ final class TlsContexts {
             SSLSession session = TrialHandshake.between(
                     server(serverKeys, any, clientKeys == null ? ClientAuth.NONE : ClientAuth.REQUIRE),
                     client(clientKeys, any, false));
-            return (X509Certificate)
-                    (clientKeys == null ? session.getPeerCertificates() : session.getLocalCertificates())[0];
+            return Stream.of(clientKeys == null ? session.getPeerCertificates() : session.getLocalCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (SSLException | IllegalArgumentException e) {
             throw new UnusableKeysException(
                     ("A trial handshake with the key store %s fails: %s. Check that the key belongs to its certificate,"
@@ -158,6 +172,10 @@ final class TlsContexts {
                 factory.init(withRevocation(store));
             } else {
                 factory.init(store);
+            }
+            if (factory.getTrustManagers()[0] instanceof X509TrustManager manager
+                    && manager.getAcceptedIssuers().length > 0) {
+                trusted.put(file, List.of(manager.getAcceptedIssuers()));
             }
             return factory;
         } catch (GeneralSecurityException e) {

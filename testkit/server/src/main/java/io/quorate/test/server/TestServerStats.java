@@ -49,6 +49,10 @@ final class TestServerStats implements ServerStats {
 
     /// Returns the reply to a four-letter word, or null if the word is unknown.
     static @Nullable String answer(InProcessServer server, String word) {
+        if (word.equals("cond")) {
+            // A test server evaluates no conditions, and has no JSON library.
+            return null;
+        }
         TestServerStats stats = new TestServerStats(server);
         Set<String> allowed = new HashSet<>(FourLetterAnswers.KNOWN);
         if (!server.config().fourLetterWords().contains("*")) {

@@ -1,0 +1,135 @@
+package io.quorate.admin.conditions;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.model.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Conditions as JSON objects, and the reply to the word `cond`.
+public final class ConditionJson {
+    /// The four-letter word.
+    public static final String WORD = "cond";
+
+    /// The field with the list, in `/health` and in the reply to the word.
+    public static final String LIST = "conditions";
+
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    /// A template of another server is formatted here, so it may contain nothing but `%s` and `%%`.
+    private static final Pattern PLACEHOLDER = Pattern.compile("%[s%]");
+
+    private ConditionJson() {}
+
+    /// With English sentences.
+    public static Map<String, @Nullable Object> fields(Condition condition) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("kind", condition.kind());
+        fields.put("severity", condition.severity().id());
+        fields.put("since", condition.sinceMillis());
+        fields.put("sentence", condition.sentence().toString());
+        fields.put("advice", condition.advice().toString());
+        fields.put(
+                "detail", condition.detail() == null ? null : condition.detail().toString());
+        return fields;
+    }
+
+    /// The same, and `templates` with the text and the values of each sentence.
+    public static Map<String, @Nullable Object> translatable(Condition condition) {
+        Map<String, @Nullable Object> templates = new LinkedHashMap<>();
+        templates.put("sentence", template(condition.sentence()));
+        templates.put("advice", template(condition.advice()));
+        templates.put("detail", condition.detail() == null ? null : template(condition.detail()));
+        Map<String, @Nullable Object> fields = fields(condition);
+        fields.put("templates", templates);
+        return fields;
+    }
+
+    private static Map<String, Object> template(Sentence sentence) {
+        Map<String, Object> template = new LinkedHashMap<>();
+        template.put("text", sentence.text());
+        template.put(
+                "values",
+                sentence.values().stream()
+                        .map(value -> value instanceof Sentence inner ? template(inner) : value.toString())
+                        .toList());
+        return template;
+    }
+
+    /// Reads a reply to the word. Empty for any other reply, such as that of ZooKeeper or an earlier release.
+    public static Optional<List<Condition>> parse(String reply) {
+        try (JsonParser parser = FACTORY.createParser(reply)) {
+            parser.nextToken();
+            List<Condition> conditions = new ArrayList<>();
+            for (Object item : field(read(parser), LIST, List.class)) {
+                conditions.add(condition(item));
+            }
+            return Optional.of(conditions);
+        } catch (IOException | IllegalArgumentException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    private static Condition condition(Object item) throws IOException {
+        Map<?, ?> templates = field(item, "templates", Map.class);
+        return new Condition(
+                field(item, "kind", String.class),
+                Severity.valueOf(field(item, "severity", String.class).toUpperCase(Locale.ROOT)),
+                sentence(field(templates, "sentence", Map.class)),
+                sentence(field(templates, "advice", Map.class)),
+                templates.get("detail") instanceof Map<?, ?> detail ? sentence(detail) : null,
+                Long.parseLong(field(item, "since", String.class)));
+    }
+
+    private static Sentence sentence(Map<?, ?> template) throws IOException {
+        String text = field(template, "text", String.class);
+        List<Object> values = new ArrayList<>();
+        for (Object value : field(template, "values", List.class)) {
+            values.add(value instanceof Map<?, ?> inner ? sentence(inner) : value);
+        }
+        long places = PLACEHOLDER
+                .matcher(text)
+                .results()
+                .filter(place -> place.group().equals("%s"))
+                .count();
+        if (places != values.size() || PLACEHOLDER.matcher(text).replaceAll("").contains("%")) {
+            throw new IOException("the values do not fit the template");
+        }
+        return new Sentence(text, values);
+    }
+
+    private static <T> T field(Object object, String name, Class<T> type) throws IOException {
+        if (object instanceof Map<?, ?> fields && type.isInstance(fields.get(name))) {
+            return type.cast(fields.get(name));
+        }
+        throw new IOException("the field " + name + " is missing");
+    }
+
+    /// Reads the value at the current token as a map, a list or its text.
+    private static Object read(JsonParser parser) throws IOException {
+        if (parser.currentToken() == JsonToken.START_OBJECT) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                fields.put(name, read(parser));
+            }
+            return fields;
+        }
+        if (parser.currentToken() == JsonToken.START_ARRAY) {
+            List<Object> items = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                items.add(read(parser));
+            }
+            return items;
+        }
+        return String.valueOf(parser.getText());
+    }
+}

@@ -1,0 +1,8 @@
+/// The conditions of a server: what needs an operator's attention, each with a sentence and what to do.
+///
+/// A server evaluates them in one place, a {@link io.quorate.admin.conditions.ConditionTracker}. `/health`, the
+/// metrics, the word `cond`, and through it the commands and the console, only show that list.
+@NullMarked
+package io.quorate.admin.conditions;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package io.quorate.runtime.configuration;
+
+import java.time.Duration;
+
+/// When certificates and backups become conditions.
+///
+/// @param certificate how long before a certificate expires
+/// @param backup how long after the last backup; zero for never
+public record AgeWarnings(Duration certificate, Duration backup) {
+    /// Tools that renew certificates usually do so 30 days before the end.
+    public static final AgeWarnings DEFAULT = new AgeWarnings(Duration.ofDays(21), Duration.ofDays(2));
+
+    static AgeWarnings read(ConfigValues values) throws InvalidConfigException {
+        return new AgeWarnings(
+                Duration.ofDays(values.strictProperty(
+                        "certificateWarningDays", (int) DEFAULT.certificate.toDays(), "days, or 0 for no warning")),
+                Duration.ofHours(values.strictProperty(
+                        "backupWarningHours", (int) DEFAULT.backup.toHours(), "hours, or 0 for no warning")));
+    }
+}

@@ -78,7 +78,7 @@ record Chapter(Path directory) {
     }
 
     /// Returns the first and last txn of the first non-empty file, or an empty list if all files are empty.
-    private static List<TxnHeader> firstAndLastTxn(List<Path> logs) throws IOException {
+    static List<TxnHeader> firstAndLastTxn(List<Path> logs) throws IOException {
         List<TxnHeader> ends = new ArrayList<>();
         for (int i = 0; i < logs.size() && ends.isEmpty(); i++) {
             DataFileReader.End unused = new DataFileReader(DISK).read(logs.get(i), txn -> {

@@ -49,24 +49,32 @@ final class ChapterReplay {
         if (snapshot == null || !snapshot.zxid().equals(indexed.first())) {
             return unreadable("the snapshot at " + indexed.first() + " is missing in " + chapter.files());
         }
-        progress.show(() -> chapter.name() + ": reading the snapshot");
+        return of(chapter.name(), snapshot, chapter.logs(), indexed, moment, progress);
+    }
+
+    /// The same for any snapshot and the log files after it.
+    ///
+    /// @param name of the files, for the progress line
+    static Result of(
+            String name, SnapshotFile snapshot, List<Path> logs, Span indexed, PointInTime moment, Progress progress)
+            throws IOException {
+        progress.show(() -> name + ": reading the snapshot");
         TreeBuilder builder = new TreeBuilder(TtlForms.MARKED);
         try {
             snapshot.read(Chapter.DISK, DataFileReader.MAX_RECORD_BYTES, builder);
         } catch (MalformedException | IOException e) {
             return unreadable(snapshot.path() + " cannot be read: " + e.getMessage());
         }
-        return new ChapterReplay(builder.build(snapshot.zxid()), indexed, moment).replay(chapter, progress);
+        return new ChapterReplay(builder.build(snapshot.zxid()), indexed, moment).replay(name, logs, progress);
     }
 
     private static Result unreadable(String fault) {
         return new Result(Tree.initial(), null, null, fault);
     }
 
-    private Result replay(Chapter chapter, Progress progress) throws IOException {
-        List<Path> logs = chapter.logs();
+    private Result replay(String name, List<Path> logs, Progress progress) throws IOException {
         for (int i = 0; i < logs.size() && result == null; i++) {
-            String place = "%s: log file %d of %d, ".formatted(chapter.name(), i + 1, logs.size());
+            String place = "%s: log file %d of %d, ".formatted(name, i + 1, logs.size());
             progress.show(() -> place + txns + " txns replayed");
             DataFileReader.End end = new DataFileReader(Chapter.DISK).read(logs.get(i), this::apply);
             // If the backup was killed, its last file may end in a partial txn. The next backup copies that txn

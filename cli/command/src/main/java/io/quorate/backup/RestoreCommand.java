@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Makes data directories from a backup.
+/// Makes data directories from a backup, or from the files of a server.
 @Command(
         name = "restore",
         mixinStandardHelpOptions = true,
@@ -40,8 +40,17 @@ public final class RestoreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
+    @Parameters(
+            paramLabel = "DIR",
+            description = "The directory of the backup. Without a backup, the version-2 directory of a server, or a"
+                    + " copy of it; the moment must then be a zxid.")
     private Path directory = Path.of("");
+
+    @Option(
+            names = "--log",
+            paramLabel = "LOG_DIR",
+            description = "If DIR has the files of a server with a dataLogDir: the directory of its txn log.")
+    private @Nullable Path log;
 
     @Option(
             names = "--at",
@@ -112,12 +121,17 @@ public final class RestoreCommand implements Callable<Integer> {
     private void restore(PointInTime moment) throws IOException, CommandException {
         List<RestoreTarget> targets = targets();
         BackupArchive archive = new BackupArchive(directory);
+        ServerHistory server = archive.chapters().isEmpty() ? ServerHistory.in(directory, log) : null;
+        if (server == null && log != null) {
+            throw new CommandException("--log is for the files of a server, but " + directory + " has no snapshot.");
+        }
         try (Progress progress = Progress.onTerminal()) {
-            RestoredState state = RestoredState.of(archive, moment, progress);
+            RestoredState state =
+                    server == null ? RestoredState.of(archive, moment, progress) : server.stateAt(moment, progress);
             progress.hide();
             List<Long> newIds = newIds(targets, state.servers());
             Zxid zxid = state.tree().zxid();
-            long firstEpoch = firstEpoch(archive, state, targets);
+            long firstEpoch = firstEpoch(server == null ? archive.highestEpoch() : server.highestEpoch(), state, targets);
             // The zxid is higher than any earlier one, so no server replays an old log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
@@ -190,9 +204,9 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private long firstEpoch(BackupArchive archive, RestoredState state, List<RestoreTarget> targets)
+    private long firstEpoch(long highestOfSource, RestoredState state, List<RestoreTarget> targets)
             throws IOException, CommandException {
-        long known = Math.max(archive.highestEpoch(), state.tree().zxid().epoch());
+        long known = Math.max(highestOfSource, state.tree().zxid().epoch());
         if (epoch != null) {
             if (epoch <= known || epoch >= Integer.MAX_VALUE) {
                 throw new CommandException("--epoch is " + epoch + ", expected more than " + known

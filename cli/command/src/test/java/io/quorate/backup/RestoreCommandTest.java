@@ -198,6 +198,58 @@ final class RestoreCommandTest {
         assertThat(data).doesNotExist();
     }
 
+    /// The files of a server with a dataLogDir: snapshots at txns 2 and 7, and the txns 3 to 4 and 8 to 9.
+    private Path serverWithAGap() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("version-2.old"));
+        Path log = Files.createDirectory(directory.resolve("log"));
+        for (Chapter part : List.of(
+                chapter(1, history.states().get(2), 25, history.txns(3, 4)),
+                chapter(2, history.states().get(7), 75, history.txns(8, 9)))) {
+            for (Path file : part.logs()) {
+                Files.move(file, log.resolve(file.getFileName()));
+            }
+            Path snapshot = Objects.requireNonNull(part.snapshot()).path();
+            Files.move(snapshot, data.resolve(snapshot.getFileName()));
+        }
+        return data;
+    }
+
+    private CommandRun restoreBefore(Path data, String moment) {
+        Path to = directory.resolve("restored" + restores++);
+        return Tool.restore(data, "--log", directory.resolve("log"), "--before", moment, "--to", to);
+    }
+
+    @Test
+    void theFilesOfAServerAreRestoredUpToAZxidThatTheyHave() throws IOException {
+        Path data = serverWithAGap();
+        Files.writeString(data.resolve("acceptedEpoch"), "700");
+
+        assertThat(restoreBefore(data, "0x100000009").succeeded()).contains("as of 0x100000008", "at epoch 2000.");
+        Path restored = directory.resolve("restored0");
+        assertThat(Tool.load(restored, restored).digest())
+                .isEqualTo(history.states().get(8).digest());
+        assertThat(restoreBefore(data, "0x100000008").succeeded()).contains("as of 0x100000007");
+        assertThat(restoreBefore(data, "0x100000004").succeeded()).contains("as of 0x100000003");
+        assertThat(restoreBefore(data, "0x100000007").refused()).contains("txns are missing", "another server's");
+        assertThat(restoreBefore(data, "0x100000002").refused()).contains("the oldest snapshot is at 0x100000002");
+        assertThat(restoreBefore(data, "0x200000001").refused()).contains("they end at 0x100000009");
+        assertThat(restoreBefore(data, "1970-01-01T00:00:35Z").refused()).contains("Name the moment by a zxid");
+        assertThat(restoreBefore(archive(), "0x100000004").refused()).contains("--log is for the files of a server");
+        assertThat(Tool.restore(data, "--at", "0x100000003", "--to", directory.resolve("never"))
+                        .refused())
+                .contains("name its files with --log");
+    }
+
+    @Test
+    void anOlderSnapshotOfAServerReplacesADamagedOne() throws IOException {
+        Chapter server = chapter(1, history.states().get(2), 25, history.txns(3, 9));
+        Files.writeString(server.files().resolve("snapshot.100000005"), "damaged");
+
+        assertThat(Tool.restore(server.directory(), "--at", "0x100000006", "--to", directory.resolve("restored"))
+                        .succeeded())
+                .contains("as of 0x100000006");
+    }
+
     @Test
     void whatIsMissingIsAskedFor() {
         assertThat(Tool.backup().refused()).contains("Where to?");

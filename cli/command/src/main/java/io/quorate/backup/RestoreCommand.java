@@ -131,7 +131,8 @@ public final class RestoreCommand implements Callable<Integer> {
             progress.hide();
             List<Long> newIds = newIds(targets, state.servers());
             Zxid zxid = state.tree().zxid();
-            long firstEpoch = firstEpoch(server == null ? archive.highestEpoch() : server.highestEpoch(), state, targets);
+            long firstEpoch =
+                    firstEpoch(server == null ? archive.highestEpoch() : server.highestEpoch(), state, targets);
             // The zxid is higher than any earlier one, so no server replays an old log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));

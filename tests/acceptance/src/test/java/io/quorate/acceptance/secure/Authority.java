@@ -33,7 +33,7 @@ public final class Authority {
     }
 
     /// A certificate that expired yesterday.
-    X509Bundle issueExpired(String subject) throws Exception {
+    public X509Bundle issueExpired(String subject) throws Exception {
         return issue(
                 subject,
                 builder -> builder.notBefore(Instant.now().minus(Duration.ofDays(9)))

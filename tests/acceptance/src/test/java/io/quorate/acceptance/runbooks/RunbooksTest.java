@@ -1,0 +1,192 @@
+package io.quorate.acceptance.runbooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.netty.pkitesting.X509Bundle;
+import io.quorate.acceptance.Flood;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Volume;
+import io.quorate.acceptance.secure.Authority;
+import io.quorate.harness.Eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// One test for each runbook. Server 3 is the one in trouble, as on the page.
+@SuppressWarnings("NullAway.Init") // each test begins with install()
+final class RunbooksTest {
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    private Ensemble ensemble;
+    private Machines machines;
+    private Member third;
+    private List<Member> others;
+
+    private void install(Map<String, String> settings) throws Exception {
+        var all = new HashMap<>(Map.of("snapCount", "100", "preAllocSize", "64"));
+        all.putAll(settings);
+        ensemble = testbed.ensemble(3, Flavor.QUORATE, all);
+        machines = testbed.closing(new Machines(ensemble));
+        third = ensemble.member(3);
+        others = ensemble.allExcept(third);
+    }
+
+    private void startTheOthers() {
+        others.forEach(Member::start);
+        ensemble.awaitServing();
+    }
+
+    /// Returns the whole tree afterwards.
+    private static TreeImage write(List<Member> servers, String root, int znodes) throws Exception {
+        try (StockClient client = StockClient.connect(servers)) {
+            Flood.create(client.zk(), root, znodes);
+            return TreeImage.of(client.zk());
+        }
+    }
+
+    private void confirmAllServe(Runbook runbook, TreeImage wanted) {
+        machines.awaitServing(ensemble.members());
+        assertThat(runbook.confirmOn(third)).containsOnlyOnce("LEADING").contains("FOLLOWING");
+        machines.assertEachHas(wanted);
+    }
+
+    @Test
+    void aServerIsLostAndThenItsDisk() throws Exception {
+        install(Map.of());
+        startTheOthers();
+        machines.start(third);
+        machines.awaitServing(ensemble.members());
+        TreeImage _ = write(others, "/before", 150);
+
+        machines.kill(third);
+        machines.awaitServing(others);
+        TreeImage wanted = write(others, "/missed", 20);
+        var server = new Runbook("A server is lost", machines);
+        assertThat(server.typeFailingOn(ensemble.member(1))).containsPattern(third.address() + " +DOWN");
+        assertThat(server.typeOn(third)).contains("INFO");
+        String _ = server.typeOn(third);
+        confirmAllServe(server, wanted);
+
+        machines.kill(third);
+        Testbed.remove(third.dataDirectory());
+        var disk = new Runbook("A disk is lost", machines);
+        String _ = disk.typeOn(third);
+        confirmAllServe(disk, wanted);
+    }
+
+    @Test
+    @Tag("long")
+    void theDiskIsFull() throws Exception {
+        install(Map.of());
+        Volume volume = Volume.mount(third.directory().resolve("volume"), 64 * 1024);
+        assumeTrue(volume != null, "nobody may mount a file system here");
+        third.setDirectories(
+                testbed.closing(volume).root().resolve("data"), volume.root().resolve("data"));
+        // The server's process is found by a file on the volume, so it must end first.
+        Machines _ = testbed.closing(machines);
+        startTheOthers();
+        third.asProcess().start();
+        ensemble.awaitServing();
+        try (StockClient client = StockClient.connect(others)) {
+            client.create("/large");
+            Eventually.holds("there are superfluous snapshots", () -> {
+                for (int i = 0; i < 50; i++) {
+                    Stat _ = client.zk().setData("/large", new byte[10_000], -1);
+                }
+                return third.data().snapshots().size() > 6;
+            });
+            volume.fill();
+            Eventually.holds("the server ends", () -> {
+                Stat _ = client.zk().setData("/large", new byte[100_000], -1);
+                return !third.alive();
+            });
+        }
+        assertThat(third.lastLines()).contains("No space left on device");
+        TreeImage wanted = write(others, "/missed", 20);
+
+        var runbook = new Runbook("The disk is full", machines);
+        assertThat(runbook.typeOn(third)).contains("Use%", "version-2/log.");
+        assertThat(runbook.typeOn(third)).contains("Removing file");
+        String _ = runbook.typeOn(third);
+        confirmAllServe(runbook, wanted);
+    }
+
+    @Test
+    void aCertificateHasExpired() throws Exception {
+        install(Map.of("sslQuorum", "true"));
+        var authority = new Authority("authority");
+        for (Member member : ensemble.members()) {
+            X509Bundle owner = member == third ? authority.issueExpired("CN=old") : authority.issue("CN=server");
+            Path home = member.directory();
+            member.configure("ssl.quorum.keyStore.location=" + Authority.write(owner, home.resolve("server.pem")));
+            member.configure("ssl.quorum.trustStore.location=" + authority.publish(home.resolve("authority.pem")));
+        }
+        startTheOthers();
+        TreeImage wanted = write(others, "/missed", 20);
+        third.start();
+        Eventually.passes(
+                "the server reports its certificate",
+                () -> assertThat(third.lastLines()).contains("expired"));
+        assertThat(third.mode()).isEmpty();
+
+        var runbook = new Runbook("A certificate has expired", machines);
+        assertThat(runbook.typeOn(ensemble.members())).containsPattern("CN ?= ?old\nnotAfter=");
+        X509Bundle renewed = authority.issue("CN=new");
+        Files.writeString(third.directory().resolve("new.key"), renewed.getPrivateKeyPEM());
+        Files.writeString(third.directory().resolve("new.crt"), renewed.getCertificatePEM());
+        String _ = runbook.typeOn(third);
+        confirmAllServe(runbook, wanted);
+    }
+
+    @Test
+    void aScriptHasDeletedEverything() throws Exception {
+        install(Map.of());
+        List<Member> all = ensemble.members();
+        all.forEach(machines::start);
+        machines.awaitServing(all);
+        TreeImage wanted = write(all, "/app", 250);
+        long deletedAt;
+        try (StockClient client = StockClient.connect(all)) {
+            ZKUtil.deleteRecursive(client.zk(), "/app", 0);
+            deletedAt = client.zk().exists("/", false).getPzxid();
+        }
+        // Each server must have the first deletion in its log.
+        machines.assertEachHas(TreeImage.through(third));
+
+        var runbook = new Runbook("A script has deleted everything", machines);
+        String zxid = Pattern.compile("zxid (0x\\w+)")
+                .matcher(runbook.typeOn(third))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        runbook.replace("0x10000002a", zxid);
+        String _ = runbook.typeOn(all);
+        List<String> restored = runbook.typeOn(all)
+                .lines()
+                .filter(line -> line.startsWith("Restored the state of "))
+                .map(line -> line.substring(line.indexOf("zxid")))
+                .toList();
+        assertThat(restored).hasSize(3).containsOnly(restored.getFirst());
+        String _ = runbook.typeOn(all);
+        machines.awaitServing(all);
+        assertThat(runbook.confirmOn(third)).contains("249-");
+        machines.assertEachHas(wanted);
+        assertThat(write(all, "/later", 1).at("/later").stat().getCzxid()).isGreaterThan(deletedAt);
+    }
+}

@@ -1,0 +1,7 @@
+/// Types the commands of `docs/runbooks.md` against real servers in the situation that each runbook is for.
+///
+/// A server is a process of the archive's scripts if a runbook starts or stops it; the others run in the test's JVM.
+@NullMarked
+package io.quorate.acceptance.runbooks;
+
+import org.jspecify.annotations.NullMarked;

@@ -83,6 +83,7 @@ public final class Encryption {
             var unused = PromiseNotifier.cascade(handler.handshakeFuture(), handshakeDone);
             return handler;
         }));
+        channel.pipeline().addLast(new HandshakeErrors(handshakeDone));
         // Auto-read is off on a dialed connection, but the handshake needs input.
         channel.read();
         return handshakeDone;

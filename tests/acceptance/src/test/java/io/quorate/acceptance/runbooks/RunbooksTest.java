@@ -151,6 +151,9 @@ final class RunbooksTest {
         Files.writeString(third.directory().resolve("new.crt"), renewed.getCertificatePEM());
         String _ = runbook.typeOn(third);
         confirmAllServe(runbook, wanted);
+        for (Member member : ensemble.members()) {
+            assertThat(member.logAfter(0)).as("a failed handshake is one line").doesNotContain("exceptionCaught");
+        }
     }
 
     @Test

@@ -26,5 +26,7 @@ public enum DisconnectReason {
     /// Authentication is required, and the client has not authenticated. It was sent an error.
     AUTH_MISSING,
     /// The client asked for an ensemble with a different name.
-    WRONG_ENSEMBLE
+    WRONG_ENSEMBLE,
+    /// The memory limit leaves no room for the client's new session, watches or credentials.
+    MEMORY
 }

@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The latest changes to this server's tree, without gaps, for replay to watchers that were briefly
@@ -55,8 +58,13 @@ public final class RecentChanges {
 
         final ByteBuffer bytes;
 
-        /// Two ACLs per change: the znode's and the parent's. They are interned, so they take little memory.
+        /// Two ACLs per change: the znode's and the parent's.
         final List<List<Acl>> acls = new ArrayList<>();
+
+        /// The segment keeps its ACLs in memory after their znodes are gone, so each distinct one counts.
+        private final Set<List<Acl>> counted = Collections.newSetFromMap(new IdentityHashMap<>(2));
+
+        long aclBytes;
 
         long lastZxid;
 
@@ -69,14 +77,23 @@ public final class RecentChanges {
                     .put((byte) change.type().code())
                     .putInt(path.length)
                     .put(path);
-            acls.add(change.acl());
-            acls.add(change.parentAcl());
+            add(change.acl());
+            add(change.parentAcl());
             lastZxid = zxid;
+        }
+
+        private void add(List<Acl> acl) {
+            acls.add(acl);
+            if (!MemoryCost.isOpen(acl) && !acl.isEmpty() && counted.add(acl)) {
+                aclBytes += MemoryCost.ofAcl(acl);
+            }
         }
 
         void clear() {
             bytes.clear();
             acls.clear();
+            counted.clear();
+            aclBytes = 0;
         }
 
         void after(long zxid, List<Change> found) {
@@ -123,11 +140,14 @@ public final class RecentChanges {
         }
         for (Change change : changes) {
             byte[] path = change.path().getBytes(StandardCharsets.UTF_8);
-            segmentFor(Segment.HEADER_BYTES + path.length).add(zxid.value(), change, path);
+            Segment segment = segmentFor(Segment.HEADER_BYTES + path.length);
+            bytes -= segment.aclBytes;
+            segment.add(zxid.value(), change, path);
+            bytes += segment.aclBytes;
         }
         while (bytes > maxBytes) {
             Segment oldest = segments.removeFirst();
-            bytes -= oldest.bytes.capacity();
+            bytes -= oldest.bytes.capacity() + oldest.aclBytes;
             since = new Zxid(oldest.lastZxid);
             if (oldest.bytes.capacity() == segmentBytes) {
                 oldest.clear();
@@ -138,7 +158,7 @@ public final class RecentChanges {
 
     private Segment segmentFor(int length) {
         Segment segment = segments.peekLast();
-        if (segment == null || segment.bytes.remaining() < length) {
+        if (segment == null || segment.bytes.remaining() < length || segment.aclBytes > maxBytes / MIN_SEGMENTS) {
             segment = emptySegment(length);
             segments.addLast(segment);
             bytes += segment.bytes.capacity();

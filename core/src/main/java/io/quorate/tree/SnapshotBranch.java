@@ -74,8 +74,13 @@ final class SnapshotBranch {
         OwnerType ownerType = OwnerType.of(stat.ephemeralOwner(), forms, edit.sessions());
         Object znode = Znode.packed(image, acl, stat, ownerType, scratch);
         if (ownerType == OwnerType.NONE && !ZnodeDigest.isExempt(image)) {
+            int dataBytes = Math.max(0, image.dataLength());
+            int nameBytes = Znode.nameOfPacked(znode).length();
             edit.registerPlain(
-                    Znode.digestOfPacked(znode), Math.max(1, image.pathChars()) + Math.max(0, image.dataLength()));
+                    Znode.digestOfPacked(znode),
+                    Math.max(1, image.pathChars()) + dataBytes,
+                    MemoryCost.ofZnode(image.pathTo() - image.pathFrom(), nameBytes, dataBytes, acl),
+                    acl);
         } else {
             edit.register(image.pathText(), Znode.unpacked(znode));
         }
@@ -138,6 +143,7 @@ final class SnapshotBranch {
         Znode znode = Znode.unpacked(done.znode);
         Children children = znode.children().isEmpty() ? Children.ofSortedPacked(added) : mergeChildren(done, znode);
         added.clear();
+        edit.onChildrenChanged(znode.children(), children);
         return znode.withChildren(children).packed();
     }
 
@@ -184,7 +190,9 @@ final class SnapshotBranch {
             if (child == null) {
                 throw new MalformedException("snapshot: the znode " + image.pathText() + " comes before its parent");
             }
-            parent.znode = znode.withChildren(znode.children().without(name)).packed();
+            Children others = znode.children().without(name);
+            edit.onChildrenChanged(znode.children(), others);
+            parent.znode = znode.withChildren(others).packed();
             open(image, end, child.packed());
         }
     }

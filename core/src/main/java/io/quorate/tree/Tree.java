@@ -11,7 +11,6 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +31,13 @@ public final class Tree implements SnapshotSource {
     private final OrderedMap<String, Boolean> containers;
     private final OrderedMap<String, Boolean> ttls;
     private final OrderedMap<String, Boolean> quotas;
-    private final AclInterner acls;
+    private final AclTable acls;
     private final long digest;
     private final int znodeCount;
     private final int ephemeralCount;
     private final long dataSize;
+    private final long znodeBytes;
+    private final long transientBytes;
     private final long ttlsCreated;
     private final long ttlsDeleted;
     private final PastDigests pastDigests;
@@ -74,6 +75,8 @@ public final class Tree implements SnapshotSource {
         this.znodeCount = edit.znodeCount();
         this.ephemeralCount = edit.ephemeralCount();
         this.dataSize = edit.dataSize();
+        this.znodeBytes = edit.znodeBytes();
+        this.transientBytes = edit.transientBytes();
         this.ttlsCreated = edit.ttlsCreated();
         this.ttlsDeleted = edit.ttlsDeleted();
         this.pastDigests = pastDigests;
@@ -202,11 +205,9 @@ public final class Tree implements SnapshotSource {
         return lastTrail;
     }
 
-    /// The distinct ACLs in current or recent use. The list is incomplete if there are thousands.
+    /// The distinct ACLs in use, and the open ACL.
     public List<List<Acl>> recentAcls() {
-        List<List<Acl>> recent = new ArrayList<>();
-        acls.byHash().entries().forEach(kept -> recent.add(kept.getValue()));
-        return recent;
+        return acls.lists();
     }
 
     /// The sessions, with their timeouts in milliseconds.
@@ -297,6 +298,21 @@ public final class Tree implements SnapshotSource {
         return dataSize;
     }
 
+    /// The {@linkplain MemoryCost logical size} of the znodes, their ACLs and the sessions.
+    public long memoryBytes() {
+        return znodeBytes + acls.bytes() + sessionBytes();
+    }
+
+    /// The part of {@link #memoryBytes} for sessions.
+    public long sessionBytes() {
+        return (long) MemoryCost.SESSION_BYTES * sessions.size();
+    }
+
+    /// The part of {@link #memoryBytes} for znodes that are neither ephemeral nor containers.
+    public long persistentBytes() {
+        return znodeBytes - transientBytes;
+    }
+
     /// The estimated size of an uncompressed snapshot.
     public long approximateSnapshotBytes() {
         return dataSize + SNAPSHOT_BYTES_PER_ZNODE * znodeCount();
@@ -320,8 +336,12 @@ public final class Tree implements SnapshotSource {
         return ephemerals;
     }
 
-    AclInterner acls() {
+    AclTable acls() {
         return acls;
+    }
+
+    long znodeBytes() {
+        return znodeBytes;
     }
 
     long treeDigest() {

@@ -18,11 +18,16 @@ final class TreeEdit {
     private OrderedMap<String, Boolean> containers = OrderedMap.empty();
     private OrderedMap<String, Boolean> ttls = OrderedMap.empty();
     private OrderedMap<String, Boolean> quotas = OrderedMap.empty();
-    private AclInterner acls = AclInterner.INITIAL;
+    private AclTable acls = AclTable.EMPTY;
     private long digest;
     private int znodeCount;
     private int ephemeralCount;
     private long dataSize;
+
+    /// The {@linkplain MemoryCost logical size} of all znodes, and the part of it for ephemerals and containers.
+    private long znodeBytes;
+
+    private long transientBytes;
     private long ttlsCreated;
     private long ttlsDeleted;
 
@@ -46,6 +51,8 @@ final class TreeEdit {
         znodeCount = tree.exactZnodeCount();
         ephemeralCount = tree.ephemeralCount();
         dataSize = tree.approximateDataSize();
+        znodeBytes = tree.znodeBytes();
+        transientBytes = znodeBytes - tree.persistentBytes();
         ttlsCreated = tree.ttlsCreated();
         ttlsDeleted = tree.ttlsDeleted();
         lastTrail = tree.lastTrail();
@@ -109,7 +116,7 @@ final class TreeEdit {
         return quotas;
     }
 
-    AclInterner acls() {
+    AclTable acls() {
         return acls;
     }
 
@@ -129,6 +136,14 @@ final class TreeEdit {
         return dataSize;
     }
 
+    long znodeBytes() {
+        return znodeBytes;
+    }
+
+    long transientBytes() {
+        return transientBytes;
+    }
+
     long ttlsCreated() {
         return ttlsCreated;
     }
@@ -138,9 +153,7 @@ final class TreeEdit {
     }
 
     List<Acl> intern(List<Acl> acl) {
-        List<Acl> interned = acls.intern(acl);
-        acls = acls.with(interned);
-        return interned;
+        return acls.intern(acl);
     }
 
     void addSession(SessionId session, int timeoutMillis) {
@@ -152,11 +165,19 @@ final class TreeEdit {
     }
 
     /// Replaces the content of the last znode of `trail`, which is at `path`, and returns the new znode.
+    @SuppressWarnings("ReferenceEquality") // ACLs are interned
     Znode replace(ZnodeTrail trail, String path, ZnodeContent content) {
         Znode before = trail.last();
         Znode after = before.withContent(path, content);
         digest += after.digest() - before.digest();
         dataSize += after.dataLength() - before.dataLength();
+        addBytes(
+                after,
+                MemoryCost.ofContent(after.dataLength(), after.storedAcl())
+                        - MemoryCost.ofContent(before.dataLength(), before.storedAcl()));
+        if (after.storedAcl() != before.storedAcl()) {
+            acls = acls.counting(after.storedAcl(), 1).counting(before.storedAcl(), -1);
+        }
         advanceTo(trail.with(after));
         return after;
     }
@@ -182,13 +203,40 @@ final class TreeEdit {
         Znode before = toParent.last();
         Znode after = before.withChildren(children, history, path.parent());
         digest += after.digest() - before.digest();
+        onChildrenChanged(before.children(), children);
         advanceTo(toParent.with(after));
+    }
+
+    /// Counts a znode that gets its first child or loses its last.
+    void onChildrenChanged(Children before, Children after) {
+        if (before.isEmpty() != after.isEmpty()) {
+            znodeBytes += before.isEmpty() ? MemoryCost.PARENT_BYTES : -MemoryCost.PARENT_BYTES;
+        }
+    }
+
+    private void addBytes(Znode znode, long bytes) {
+        znodeBytes += bytes;
+        if (znode.isEphemeral() || znode.isContainer()) {
+            transientBytes += bytes;
+        }
+    }
+
+    /// Adds (`sign` is 1) or subtracts (-1) the memory of a znode, without its children.
+    private void count(String path, Znode znode, int sign) {
+        long bytes = MemoryCost.ofZnode(
+                MemoryCost.utf8Length(path), znode.name().length(), znode.dataLength(), znode.storedAcl());
+        if (znode.isEphemeral() || znode.isContainer() || znode.isTtl()) {
+            bytes += MemoryCost.ofIndexEntry(path);
+        }
+        addBytes(znode, sign * bytes);
+        acls = acls.counting(znode.storedAcl(), sign);
     }
 
     /// Adds a new znode at `path` to the digest, counters and indexes.
     void register(String path, Znode znode) {
         digest += znode.digest();
         dataSize += sizeOf(path, znode);
+        count(path, znode, 1);
         znodeCount++;
         if (znode.isEphemeral()) {
             SessionId owner = znode.owner();
@@ -202,12 +250,15 @@ final class TreeEdit {
         String quotaPrefix = Quota.prefixOfLimits(path);
         if (quotaPrefix != null) {
             quotas = quotas.with(quotaPrefix, true);
+            znodeBytes += MemoryCost.ofIndexEntry(quotaPrefix);
         }
     }
 
     /// Like {@link #register}, for a persistent znode that is not part of a quota and so needs no index entry.
-    void registerPlain(long znodeDigest, int sizeBytes) {
+    void registerPlain(long znodeDigest, int sizeBytes, long memoryBytes, @Nullable List<Acl> acl) {
         digest += znodeDigest;
+        znodeBytes += memoryBytes;
+        acls = acls.counting(acl, 1);
         dataSize += sizeBytes;
         znodeCount++;
     }
@@ -215,6 +266,8 @@ final class TreeEdit {
     private void unregister(String path, Znode znode) {
         digest -= znode.digest();
         dataSize -= sizeOf(path, znode);
+        count(path, znode, -1);
+        onChildrenChanged(znode.children(), Children.EMPTY);
         znodeCount--;
         if (znode.isEphemeral()) {
             SessionId owner = znode.owner();
@@ -230,6 +283,7 @@ final class TreeEdit {
         String quotaPrefix = Quota.prefixOfLimits(path);
         if (quotaPrefix != null) {
             quotas = quotas.without(quotaPrefix);
+            znodeBytes -= MemoryCost.ofIndexEntry(quotaPrefix);
         }
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// To save memory, name, stat, digest and data are packed into one array. Only large data is stored separately.
 public final class Znode {
     /// Larger data is stored separately, so that it is not copied on every read or stat change.
-    private static final int MAX_INLINE_BYTES = 1024;
+    static final int MAX_INLINE_BYTES = 1024;
 
     private final Children children;
     private final byte[] record;

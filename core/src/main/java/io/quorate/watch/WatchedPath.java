@@ -79,7 +79,7 @@ final class WatchedPath {
         return (int) INT.get(watchedPath, GAPS_OFFSET);
     }
 
-    private static int pathLength(byte[] watchedPath) {
+    static int pathLength(byte[] watchedPath) {
         return (int) INT.get(watchedPath, PATH_LENGTH_OFFSET);
     }
 

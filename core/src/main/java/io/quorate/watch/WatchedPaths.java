@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 /// A hash table of watched paths. It uses open addressing with linear probing, to avoid an object per entry.
 final class WatchedPaths {
     private static final int INITIAL_CAPACITY = 16;
+    private static final int PATH_BYTES = 48;
+    private static final int LONG_PATH_BYTES = 64 << 10;
 
     private final long seed;
     private byte[] @Nullable [] table = new byte[INITIAL_CAPACITY][];
     private int size;
+    private long bytes;
 
     /// @param seed the hash seed, which must be unknown to clients
     WatchedPaths(long seed) {
@@ -23,6 +26,17 @@ final class WatchedPaths {
 
     int size() {
         return size;
+    }
+
+    /// The memory of the paths, without their watchers.
+    long bytes() {
+        return bytes;
+    }
+
+    /// The memory of one path. The collector may waste as much as a long array takes.
+    static long bytesOf(byte[] watchedPath) {
+        int length = WatchedPath.pathLength(watchedPath);
+        return PATH_BYTES + (length > LONG_PATH_BYTES ? 2L * length : length);
     }
 
     int hash(byte[] watchedPath) {
@@ -55,12 +69,14 @@ final class WatchedPaths {
         if (WatchedPath.size(watchedPath) == 0) {
             if (table[slot] != null) {
                 size--;
+                bytes -= bytesOf(watchedPath);
                 removeAt(slot);
             }
             return;
         }
         if (table[slot] == null) {
             size++;
+            bytes += bytesOf(watchedPath);
         }
         table[slot] = watchedPath;
         if (size > table.length / 4 * 3) {

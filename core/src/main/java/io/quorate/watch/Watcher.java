@@ -18,10 +18,14 @@ final class Watcher {
     /// Shorter lists are not worth compacting.
     private static final int MIN_SIZE_TO_COMPACT = 16;
 
+    /// An entry of a {@link WatchedPath}, with its share of the gaps and the spare capacity.
+    private static final int ENTRY_BYTES = 16;
+
     private final long number;
     private int[] hashes = new int[1];
     private int size;
     private int pathCount;
+    private long pathBytes;
     private long lastLookup;
 
     Watcher(long number) {
@@ -41,20 +45,36 @@ final class Watcher {
     }
 
     /// Records the first watch of this watcher on a path. `watchedPaths` must already contain the watch.
-    void onPathAdded(int hash, WatchedPaths watchedPaths) {
+    void onPathAdded(byte[] watchedPath, WatchedPaths watchedPaths) {
         if (size > MIN_SIZE_TO_COMPACT && size > 2 * pathCount) {
             compact(watchedPaths);
         }
         if (size == hashes.length) {
             hashes = Arrays.copyOf(hashes, size + size / 2 + 1);
         }
-        hashes[size++] = hash;
+        hashes[size++] = watchedPaths.hash(watchedPath);
         pathCount++;
+        pathBytes += WatchedPaths.bytesOf(watchedPath);
     }
 
     /// Records that the last watch of this watcher on a path was removed.
-    void onPathRemoved() {
+    void onPathRemoved(byte[] watchedPath) {
         pathCount--;
+        pathBytes -= WatchedPaths.bytesOf(watchedPath);
+    }
+
+    int pathCount() {
+        return pathCount;
+    }
+
+    /// The memory that only this watcher needs.
+    long ownBytes() {
+        return (long) ENTRY_BYTES * pathCount + (long) Integer.BYTES * hashes.length;
+    }
+
+    /// The memory of the watched paths, which other watchers may share.
+    long pathBytes() {
+        return pathBytes;
     }
 
     private void compact(WatchedPaths watchedPaths) {

@@ -40,6 +40,9 @@ public final class Watches {
     private int count;
 
     private int watchersWithWatches;
+
+    /// The sum of {@link Watcher#ownBytes}.
+    private long watcherBytes;
     /// The number of recursive watches. While it is 0, lookups skip the ancestors.
     private int recursiveCount;
     /// The sequence number of the current lookup. A watcher marked with it has already been notified.
@@ -69,11 +72,23 @@ public final class Watches {
             watchedPaths.put(WatchedPath.withModes(watchedPath, watcher, after));
             updateCounts(before, after);
             if (before == 0) {
-                Watcher state = watchers.computeIfAbsent(watcher, Watcher::new);
+                Watcher state = watchers.get(watcher);
+                if (state == null) {
+                    state = addWatcher(watcher);
+                }
                 watchersWithWatches += state.isEmpty() ? 1 : 0;
-                state.onPathAdded(watchedPaths.hash(watchedPath), watchedPaths);
+                watcherBytes -= state.ownBytes();
+                state.onPathAdded(watchedPath, watchedPaths);
+                watcherBytes += state.ownBytes();
             }
         }
+    }
+
+    private Watcher addWatcher(long watcher) {
+        Watcher state = new Watcher(watcher);
+        watchers.put(watcher, state);
+        watcherBytes += state.ownBytes();
+        return state;
     }
 
     /// Whether `selector` is a valid watcher type: 1 children, 2 data, 3 any, 4 persistent, 5 persistent
@@ -129,6 +144,7 @@ public final class Watches {
                     clear(watchedPath, watcher, Watcher.ALL);
                 }
             }
+            watcherBytes -= state.ownBytes();
             watchers.remove(watcher);
         }
     }
@@ -139,13 +155,15 @@ public final class Watches {
         watchedPaths.put(WatchedPath.withModes(watchedPath, watcher, after));
         updateCounts(before, after);
         if (after == 0) {
-            onPathRemoved(watcher);
+            onPathRemoved(watcher, watchedPath);
         }
     }
 
-    private void onPathRemoved(long watcher) {
+    private void onPathRemoved(long watcher, byte[] watchedPath) {
         Watcher state = requireWatcher(watcher);
-        state.onPathRemoved();
+        watcherBytes -= state.ownBytes();
+        state.onPathRemoved(watchedPath);
+        watcherBytes += state.ownBytes();
         watchersWithWatches -= state.isEmpty() ? 1 : 0;
     }
 
@@ -169,6 +187,23 @@ public final class Watches {
 
     public int pathCount() {
         return watchedPaths.size();
+    }
+
+    /// The number of paths that `watcher` watches.
+    public int pathCountOf(long watcher) {
+        Watcher state = watchers.get(watcher);
+        return state == null ? 0 : state.pathCount();
+    }
+
+    /// An upper estimate of the memory of all watches. A path counts once.
+    public long bytes() {
+        return watchedPaths.bytes() + watcherBytes;
+    }
+
+    /// What {@link #bytes} would be if `watcher` were the only watcher.
+    public long bytesOf(long watcher) {
+        Watcher state = watchers.get(watcher);
+        return state == null ? 0 : state.ownBytes() + state.pathBytes();
     }
 
     /// The number of watchers that have at least one watch.
@@ -265,7 +300,7 @@ public final class Watches {
             any |= after != before;
             updateCounts(before, after);
             if (before != 0 && after == 0) {
-                onPathRemoved(WatchedPath.watcher(watchedPath, i));
+                onPathRemoved(WatchedPath.watcher(watchedPath, i), watchedPath);
             }
         }
         if (any) {

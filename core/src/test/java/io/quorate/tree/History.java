@@ -219,6 +219,7 @@ final class History {
         assertThat(tree.digest()).isEqualTo(expected.digest());
         assertThat(tree.znodeCount()).isEqualTo(expected.znodeCount());
         assertThat(tree.approximateDataSize()).isEqualTo(expected.approximateDataSize());
+        assertThat(tree.memoryBytes()).isEqualTo(expected.memoryBytes());
         assertThat(tree.ephemeralCount()).isEqualTo(expected.ephemeralCount());
         assertThat(tree.ephemerals()).isEqualTo(expected.ephemerals());
         assertThat(tree.containers()).isEqualTo(expected.containers());

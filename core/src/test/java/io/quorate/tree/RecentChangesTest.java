@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
+import io.quorate.model.Identity;
 import io.quorate.model.Zxid;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -55,6 +56,16 @@ class RecentChangesTest {
         assertThat(recent.after(10)).isEmpty();
         assertThat(recent.hasAllAfter(10)).isFalse();
         assertThat(recent.hasAllAfter(11)).isTrue();
+    }
+
+    @Test
+    void theAclsThatChangesKeepInMemoryCount() {
+        for (int zxid = 11; zxid <= 100; zxid++) {
+            List<Acl> acl = List.of(new Acl(Acl.ALL, new Identity("digest", zxid + "x".repeat(10_000))));
+            recent.add(new Zxid(zxid), List.of(new Change(EventType.DELETED, "/a", acl, Acl.OPEN)));
+        }
+
+        assertThat(recent.after(0)).hasSizeBetween(1, 10);
     }
 
     @Test

@@ -382,14 +382,17 @@ class TreeTest {
     }
 
     @Test
-    void aclCacheIsBoundedAndZnodesKeepTheirAcls() {
+    void aclsAreKeptAsLongAsTheirZnodes() {
         for (int i = 1; i <= 5000; i++) {
             List<Acl> acl = List.of(new Acl(Acl.ALL, new Identity("digest", "u" + i)));
             apply(i, new Txn.Create(OpCode.CREATE, "/a" + i, null, acl, false, i, 0));
         }
-        assertThat(tree.acls().byHash().size()).isLessThan(4097);
         assertThat(at("/a1").acl().getFirst().identity().id()).isEqualTo("u1");
         assertThat(at("/a5000").acl().getFirst().identity().id()).isEqualTo("u5000");
+        for (int i = 1; i <= 5000; i++) {
+            apply(5000 + i, new Txn.Delete(OpCode.DELETE, "/a" + i));
+        }
+        assertThat(tree.recentAcls()).containsExactly(Acl.OPEN, Acl.READ_ONLY);
     }
 
     @Test

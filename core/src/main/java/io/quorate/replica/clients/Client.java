@@ -9,6 +9,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.replica.PendingQueue;
+import io.quorate.tree.MemoryCost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,12 @@ final class Client {
     private final boolean hasReadOnlyFlag;
     private final boolean readOnly;
     private final boolean internal;
+    private final boolean hasNewSession;
     private final int timeoutMillis;
     private final SessionId session;
     private final PendingQueue<PendingRequest> queue = new PendingQueue<>();
     private List<Identity> identities;
+    private long identityBytes;
     private @Nullable Caller caller;
     private Ownership ownership = Ownership.OWNER;
 
@@ -81,6 +84,7 @@ final class Client {
         connection = handshake.connection();
         address = handshake.address();
         internal = handshake.internal();
+        hasNewSession = handshake.request().session().equals(SessionId.NONE);
         hasReadOnlyFlag = handshake.request().hasReadOnlyFlag();
         this.session = session;
         this.timeoutMillis = timeoutMillis;
@@ -118,6 +122,11 @@ final class Client {
     /// Whether the server opened the connection itself, for a user of the web console.
     boolean isInternal() {
         return internal;
+    }
+
+    /// Whether the session was created for this connection.
+    boolean hasNewSession() {
+        return hasNewSession;
     }
 
     /// Whether the connect response has been sent.
@@ -210,9 +219,15 @@ final class Client {
         return identities;
     }
 
+    /// The memory of the identities that were added after the handshake.
+    long identityBytes() {
+        return identityBytes;
+    }
+
     void addIdentities(List<Identity> more) {
         List<Identity> all = new ArrayList<>(identities);
         more.stream().filter(identity -> !all.contains(identity)).forEach(all::add);
+        all.subList(identities.size(), all.size()).forEach(added -> identityBytes += MemoryCost.ofIdentity(added));
         identities = List.copyOf(all);
         caller = null;
     }

@@ -52,7 +52,7 @@ final class ClientAuthentication {
     void authenticate(Client client, int xid, Request.Auth auth) {
         switch (settings.auth().authenticate(auth.scheme(), auth.credentials(), client.address())) {
             case Authentication.Accepted(var identities) -> {
-                client.addIdentities(identities);
+                clients.addIdentities(client, identities);
                 if (sizeBytes(client.identities()) > MAX_IDENTITY_BYTES) {
                     reject(client, xid, "its identities take more than %d bytes".formatted(MAX_IDENTITY_BYTES));
                 } else {
@@ -107,7 +107,7 @@ final class ClientAuthentication {
         switch (event.outcome()) {
             case SaslOutcome.Continued(var token) -> sendToken(client, event.xid(), ErrorCode.OK, token);
             case SaslOutcome.Authenticated(var token, String user) -> {
-                client.addIdentities(settings.auth().identitiesOfUser(user));
+                clients.addIdentities(client, settings.auth().identitiesOfUser(user));
                 sendToken(client, event.xid(), ErrorCode.OK, token);
             }
             case SaslOutcome.Failed(String reason) -> failSasl(client, event.xid(), reason);

@@ -2,6 +2,7 @@ package io.quorate.replica.clients;
 
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
+import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.operation.WatchTrigger;
@@ -15,6 +16,7 @@ import io.quorate.replica.state.Outbox;
 import io.quorate.tree.Change;
 import io.quorate.watch.Watches;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,9 +30,12 @@ final class ConnectedClients {
     private final AuditReporter audit;
     private final Map<ConnectionId, Client> byConnection = new HashMap<>();
     private final Map<SessionId, Client> bySession = new HashMap<>();
+    private final SessionAdmission admission;
     private Watches watches;
+    private long identityBytes;
 
-    ConnectedClients(Settings settings, Outbox outbox, AuditReporter audit) {
+    ConnectedClients(Settings settings, Outbox outbox, AuditReporter audit, SessionAdmission admission) {
+        this.admission = admission;
         this.settings = settings;
         this.outbox = outbox;
         this.audit = audit;
@@ -43,6 +48,17 @@ final class ConnectedClients {
 
     Watches watches() {
         return watches;
+    }
+
+    /// The sum of {@link Client#identityBytes}.
+    long identityBytes() {
+        return identityBytes;
+    }
+
+    void addIdentities(Client client, List<Identity> more) {
+        identityBytes -= client.identityBytes();
+        client.addIdentities(more);
+        identityBytes += client.identityBytes();
     }
 
     /// Lists all watches, for admin commands.
@@ -88,7 +104,10 @@ final class ConnectedClients {
     void remove(Client client) {
         endSaslExchange(client);
         audit.onDisconnect(client);
-        byConnection.remove(client.connection());
+        if (byConnection.remove(client.connection()) != null) {
+            identityBytes -= client.identityBytes();
+            admission.onRemoved(client);
+        }
         bySession.remove(client.session(), client);
         watches.removeWatcher(client.connection().value());
     }
@@ -97,6 +116,11 @@ final class ConnectedClients {
         if (client.hasUsedSasl()) {
             outbox.emit(new Effect.EndSaslExchange(client.connection()));
         }
+    }
+
+    /// All clients, for results that do not depend on their order.
+    Collection<Client> unordered() {
+        return byConnection.values();
     }
 
     /// A copy of the list of clients, oldest connection first.
@@ -115,6 +139,7 @@ final class ConnectedClients {
         });
         byConnection.clear();
         bySession.clear();
+        identityBytes = 0;
         watches = watches.emptyCopy();
     }
 

@@ -5,6 +5,7 @@ import io.quorate.model.Invariant;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.operation.FeatureNodes;
+import io.quorate.operation.Growth;
 import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
@@ -39,6 +40,7 @@ final class Replies {
     private final SessionHandshakes handshakes;
     private final AuditReporter audit;
     private final LargeReadThrottle throttle;
+    private final ClientMemory memory;
     private final ReadSettings reads;
     private final FeatureNodes allFeatures;
     private final FeatureNodes localFeatures;
@@ -52,7 +54,9 @@ final class Replies {
             ConnectedClients clients,
             SessionHandshakes handshakes,
             AuditReporter audit,
-            LargeReadThrottle throttle) {
+            LargeReadThrottle throttle,
+            ClientMemory memory) {
+        this.memory = memory;
         settings = context.settings();
         history = context.history();
         membership = context.membership();
@@ -92,6 +96,11 @@ final class Replies {
         } else if (client.isReadOnly() && needsLeader(request)) {
             audit.onReply(client, request, ErrorCode.NOT_READ_ONLY, null);
             send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
+        } else if (memory.refuses(client, request)) {
+            if (clients.isConnected(client)) {
+                audit.onReply(client, request, Growth.ERROR, null);
+                send(client, ServerMessage.Reply.failed(xid, zxid(), Growth.ERROR));
+            }
         } else {
             ReadContext readContext = new ReadContext(
                     tree(),
@@ -119,7 +128,8 @@ final class Replies {
     }
 
     void replyToQueuedRequests(Client client) {
-        while (!client.queue().isEmpty() && !client.queue().element().awaitsLeader()) {
+        // A reply may close the connection. A later read would leave a watch that is never removed.
+        while (!client.queue().isEmpty() && !client.queue().element().awaitsLeader() && clients.isConnected(client)) {
             Client.PendingRequest next = client.queue().remove();
             replyLocally(client, next.xid(), next.request());
         }

@@ -16,6 +16,7 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.MemoryUse;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
@@ -48,6 +49,7 @@ public final class RequestPipeline {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final ConnectedClients clients;
+    private final ClientMemory memory;
     private final SessionHandshakes handshakes;
     private final ClientAuthentication authentication;
     private final LocalSessions localSessions;
@@ -70,12 +72,14 @@ public final class RequestPipeline {
         clock = context.clock();
         outbox = context.outbox();
         audit = new AuditReporter(settings, outbox);
-        clients = new ConnectedClients(settings, outbox, audit);
-        handshakes = new SessionHandshakes(context, clients);
+        SessionAdmission admission = new SessionAdmission(context);
+        clients = new ConnectedClients(settings, outbox, audit, admission);
+        memory = new ClientMemory(context, clients);
+        handshakes = new SessionHandshakes(context, clients, admission, memory);
         authentication = new ClientAuthentication(settings, outbox, clients);
         localSessions = context.localSessions();
         throttle = new LargeReadThrottle(settings.service().reads().room());
-        replies = new Replies(context, clients, handshakes, audit, throttle);
+        replies = new Replies(context, clients, handshakes, audit, throttle, memory);
     }
 
     // ---- serving, holding and closing
@@ -180,6 +184,10 @@ public final class RequestPipeline {
         return clients.watches();
     }
 
+    public MemoryUse.Clients memoryUse() {
+        return memory.use();
+    }
+
     public List<SessionsAndWatches.Watch> listWatches() {
         return clients.listWatches();
     }
@@ -221,6 +229,7 @@ public final class RequestPipeline {
             }
         } else if (upstream != null) {
             handshakes.onTick();
+            memory.disconnectHeaviestIfNeeded();
             throttle.releaseDeferred((client, deferred) -> {
                 if (clients.isConnected(client)) {
                     process(client, deferred.xid(), deferred.request());
@@ -307,7 +316,11 @@ public final class RequestPipeline {
         }
         Request request = hideUnsupported(received, upstream);
         switch (request) {
-            case Request.Auth auth -> authentication.authenticate(client, xid, auth);
+            case Request.Auth auth -> {
+                if (!memory.refuses(client, auth)) {
+                    authentication.authenticate(client, xid, auth);
+                }
+            }
             case Request.Malformed(OpCode op, String reason)
             when op == OpCode.AUTH || op == OpCode.SASL ->
                 clients.closeConnection(

@@ -31,12 +31,16 @@ final class SessionHandshakes {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final ConnectedClients clients;
+    private final SessionAdmission admission;
+    private final ClientMemory memory;
     private final LocalSessions localSessions;
 
     /// The number of unanswered revalidation requests for each session.
     private final Map<SessionId, Integer> pendingRevalidations = new HashMap<>();
 
-    SessionHandshakes(ServerContext context, ConnectedClients clients) {
+    SessionHandshakes(ServerContext context, ConnectedClients clients, SessionAdmission admission, ClientMemory memory) {
+        this.admission = admission;
+        this.memory = memory;
         settings = context.settings();
         history = context.history();
         sessionIds = context.sessionIds();
@@ -93,6 +97,14 @@ final class SessionHandshakes {
     }
 
     private void createSession(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
+        // An operator needs the console to delete znodes.
+        String refusal = handshake.internal() ? null : admission.refusal(handshake.address());
+        if (refusal != null) {
+            // Without a reply, so that the client tries again instead of reporting an expired session.
+            memory.onSessionRefused();
+            reject(handshake, DisconnectReason.MEMORY, refusal);
+            return;
+        }
         SessionId session = sessionIds.next();
         while (history.preparedTree().sessions().get(session) != null) {
             session = sessionIds.next();

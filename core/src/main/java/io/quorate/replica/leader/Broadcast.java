@@ -64,6 +64,7 @@ public final class Broadcast implements Upstream {
     private final AfterTxn localRevalidations = new AfterTxn();
     private final PendingSyncs pendingSyncs;
     private final ContainerCleaner cleaner;
+    private final GrowthGuard growth;
     private final WriteWarnings warnings;
 
     private Zxid nextZxid = Zxid.ZERO;
@@ -89,6 +90,7 @@ public final class Broadcast implements Upstream {
 
         pendingSyncs = new PendingSyncs(proposals::quorumConfigs, settings.self());
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
+        growth = new GrowthGuard(context);
         warnings = new WriteWarnings() {
             @Override
             public void quotaExceeded(String message) {
@@ -171,10 +173,15 @@ public final class Broadcast implements Upstream {
         }
         ErrorCode sessionError = sessions.checkWrite(write.session(), write.request(), from);
         Txn txn = sessionError != ErrorCode.OK ? new Txn.Failed(sessionError) : prepare(write);
+        if (txn instanceof Txn.CreateSession && growth.refusesSession(write.session(), history.preparedTree())) {
+            // Unlike a failed txn, this closes the connection without a reply, so the client tries again.
+            closeSession(write.session());
+            return;
+        }
         if (txn instanceof Txn.CloseSession) {
             sessions.setClosing(write.session());
         }
-        append(write.session(), write.cxid(), txn);
+        append(write.session(), write.cxid(), txn, write.request());
     }
 
     private Txn prepare(PendingWrite write) {
@@ -218,6 +225,11 @@ public final class Broadcast implements Upstream {
     }
 
     private void append(SessionId session, int cxid, Txn txn) {
+        append(session, cxid, txn, null);
+    }
+
+    /// @param request the client's request, if the txn must respect the memory limit
+    private void append(SessionId session, int cxid, Txn prepared, @Nullable Request request) {
         if (proposals.isClosed()) {
             return;
         }
@@ -227,7 +239,14 @@ public final class Broadcast implements Upstream {
             return;
         }
         TxnHeader header = new TxnHeader(session, cxid, nextZxid, clock.wallMillis());
-        Applied applied = history.preparedTree().apply(header, txn);
+        Tree before = history.preparedTree();
+        Applied applied = before.apply(header, prepared);
+        Txn txn = prepared;
+        Txn refusal = request == null ? null : growth.refusal(request, header, txn, before, applied.tree());
+        if (refusal != null) {
+            txn = refusal;
+            applied = before.apply(header, txn);
+        }
         boolean digested = settings.writes().digests() && !(txn instanceof Txn.Failed);
         LoggedTxn logged =
                 TxnCodec.toLogged(header, txn, digested ? applied.tree().digest() : null);
@@ -283,6 +302,7 @@ public final class Broadcast implements Upstream {
     private void onApplied(LoggedTxn txn, Applied applied) {
         if (txn.txn() instanceof Txn.CloseSession) {
             sessions.onClosed(txn.header().session());
+            growth.onSessionClosed(txn.header().session());
         }
         pipeline.onCommit(txn, applied);
     }

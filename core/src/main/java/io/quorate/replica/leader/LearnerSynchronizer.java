@@ -34,7 +34,7 @@ public final class LearnerSynchronizer {
     private final Outbox outbox;
     private final Collection<Learner> learners;
     private final LearnerSyncThrottler throttler;
-    private final UnfinishedSnapshots unfinished = new UnfinishedSnapshots();
+    private final UnfinishedSnapshots unfinished;
     private final Consumer<Learner> onCaughtUp;
     private final Consumer<Learner> retry;
     private final Consumer<Learner> drop;
@@ -56,6 +56,7 @@ public final class LearnerSynchronizer {
         this.onCaughtUp = onCaughtUp;
         this.retry = retry;
         this.drop = drop;
+        unfinished = new UnfinishedSnapshots(history, settings.guards().memoryLimitBytes());
         throttler = new LearnerSyncThrottler(settings.peers().syncs(), learners);
     }
 
@@ -216,6 +217,12 @@ public final class LearnerSynchronizer {
     /// learner gets a snapshot. A backup waits without limit and is pinged in the meantime.
     public void onTick() {
         unfinished.expire(learners, clock.nowNanos());
+        Learner evicted = unfinished.evictIfTooLarge(learners);
+        if (evicted != null) {
+            outbox.warn("Closed the link to server %s: its snapshot does not fit into memory beside another one"
+                    .formatted(evicted.server()));
+            drop.accept(evicted);
+        }
         long cutoffNanos = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks()) / 2;
         for (Learner learner : List.copyOf(learners)) {
             if (learner.stage() != Learner.Stage.SEARCHING_LOG || !learner.isInactiveSince(cutoffNanos)) {

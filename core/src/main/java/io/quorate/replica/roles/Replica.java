@@ -10,7 +10,6 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
-import io.quorate.replica.MemoryUse;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.SessionsAndWatches;
@@ -133,6 +132,7 @@ public final class Replica {
             case Event.Tick(long nowNanos, long wallMillis) -> {
                 clock.set(nowNanos, wallMillis);
                 context.listening().advance();
+                context.memory().onTick();
                 pipeline.onTick();
             }
             case Event.ClientHandshake handshake -> pipeline.onHandshake(handshake);
@@ -298,7 +298,7 @@ public final class Replica {
                 pipeline.isHolding(),
                 role.inSync(),
                 context.standing().rejoining(role.isBroadcasting()),
-                MemoryUse.UNKNOWN);
+                context.memory().use(pipeline.memoryUse()));
     }
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.

@@ -32,6 +32,7 @@ public final class ServerContext {
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
     private final Members members;
+    private final TreeMemory memory;
     private final Standing standing;
     private final Oracle oracle;
     private final DiskWatchdog disk;
@@ -61,6 +62,7 @@ public final class ServerContext {
         election = new Election(settings.self(), configurations, backoff, peerTxnLimits.ownBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         members = new Members(settings, recovered, membership, outbox);
+        memory = new TreeMemory(settings, history, membership, members, clock);
         standing = new Standing(settings, recovered, history, membership, members, election, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
@@ -102,6 +104,10 @@ public final class ServerContext {
 
     public PeerTxnLimits peerTxnLimits() {
         return peerTxnLimits;
+    }
+
+    public TreeMemory memory() {
+        return memory;
     }
 
     public Members members() {

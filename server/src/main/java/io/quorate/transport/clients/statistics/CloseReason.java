@@ -29,6 +29,7 @@ public enum CloseReason {
     AUTH_FAILED("failed authentication"),
     AUTH_MISSING("missing authentication"),
     WRONG_ENSEMBLE("a client that expects another ensemble"),
+    MEMORY("the memory limit"),
     OPERATOR("an operator's request");
 
     private final String description;
@@ -52,6 +53,7 @@ public enum CloseReason {
             case AUTH_FAILED -> AUTH_FAILED;
             case AUTH_MISSING -> AUTH_MISSING;
             case WRONG_ENSEMBLE -> WRONG_ENSEMBLE;
+            case MEMORY -> MEMORY;
         };
     }
 

@@ -1,0 +1,83 @@
+package io.quorate.operation;
+
+import io.quorate.tree.Tree;
+
+/// The limit for the {@linkplain Tree#memoryBytes logical size} of the tree, and the reserves above it. Each
+/// reserve ends later than the one before, so that a flood of one kind leaves room for the more important kinds.
+/// `docs/decisions/memory-limit.md` has the table.
+///
+/// @param bytes `Long.MAX_VALUE` for no limit
+public record MemoryLimit(long bytes) {
+    public static final MemoryLimit NONE = new MemoryLimit(Long.MAX_VALUE);
+
+    /// The ends of the reserves, in 64ths of the limit above it.
+    private static final int LAST_WRITE = 1;
+
+    private static final int EMPTY_PARENTS = 2;
+    private static final int EPHEMERALS = 4;
+    private static final int SMALL_UPDATES = 6;
+    private static final int SESSIONS = 16;
+
+    /// The share of the limit that sessions may take, however large the rest of the tree is.
+    private static final int SESSION_SHARE = 8;
+
+    /// The heap that a server needs for its caches and queues, however small its tree is.
+    private static final long BASE_HEAP_BYTES = 32L << 20;
+
+    /// One third each for the tree, for a snapshot from the leader, and for reserves, clients and the collector.
+    private static final int HEAP_FACTOR = 3;
+
+    /// The default limit of a server with this heap.
+    public static MemoryLimit forHeap(long heapBytes) {
+        return new MemoryLimit(Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / HEAP_FACTOR));
+    }
+
+    /// The heap for which this limit is the default.
+    public long heapBytes() {
+        return BASE_HEAP_BYTES + HEAP_FACTOR * bytes;
+    }
+
+    /// Whether any write may take the tree from `before` to `after`. The last write crosses the limit, so that
+    /// every server can tell from its size that the tree is full.
+    public boolean allows(Tree before, Tree after) {
+        return after.memoryBytes() <= bytes
+                || after.memoryBytes() <= before.memoryBytes()
+                || (before.memoryBytes() < bytes && room(LAST_WRITE, after.memoryBytes()) >= 0);
+    }
+
+    /// Whether there is room for another session.
+    ///
+    /// @param localBytes the size of the sessions that are not in the tree
+    public boolean allowsSession(Tree tree, long localBytes) {
+        return tree.sessionBytes() + localBytes < bytes / SESSION_SHARE
+                || room(SESSIONS, tree.memoryBytes() + localBytes) > 0;
+    }
+
+    /// Whether sessions have taken half of the share that is certain.
+    public boolean areSessionsScarce(Tree tree, long localBytes) {
+        return tree.sessionBytes() + localBytes >= bytes / SESSION_SHARE / 2;
+    }
+
+    boolean allowsEmptyParents(Tree after) {
+        return room(EMPTY_PARENTS, withoutSessionShare(after)) >= 0;
+    }
+
+    /// The unused reserve for ephemeral znodes and containers. Persistent znodes above the limit do not take it,
+    /// because a tree may be far above a limit that is newer than the tree.
+    long roomForEphemerals(Tree after) {
+        return room(EPHEMERALS, withoutSessionShare(after) - Math.max(0, after.persistentBytes() - bytes));
+    }
+
+    boolean allowsSmallUpdates(Tree after) {
+        return room(SMALL_UPDATES, withoutSessionShare(after)) >= 0;
+    }
+
+    private long withoutSessionShare(Tree tree) {
+        return tree.memoryBytes() - Math.min(tree.sessionBytes(), bytes / SESSION_SHARE);
+    }
+
+    /// Subtracts first, so that a huge limit does not overflow.
+    private long room(int reserve, long usedBytes) {
+        return Math.min(bytes - usedBytes, Long.MAX_VALUE / 2) + bytes / 64 * reserve;
+    }
+}

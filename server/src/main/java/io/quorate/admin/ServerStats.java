@@ -7,6 +7,7 @@ import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.model.SubtreeGrowth;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import java.net.InetSocketAddress;
@@ -87,6 +88,11 @@ public interface ServerStats {
     /// Never waits for the disk.
     default DiskCondition diskCondition() {
         return DiskCondition.healthy();
+    }
+
+    /// Returns the subtrees that have grown, largest first, if the tree is near its memory limit. Never waits.
+    default List<SubtreeGrowth> grownSubtrees() {
+        return List.of();
     }
 
     /// Returns what needs attention, the most severe first and with details. Never waits.

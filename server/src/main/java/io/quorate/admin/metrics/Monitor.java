@@ -80,6 +80,7 @@ public final class Monitor {
                 "quota_exceeded_error_per_namespace",
                 new NumberSet(stats.measurements().quotaRejections().snapshot(), true));
         ConditionMetrics.emit(stats, monitor::put);
+        MemoryMetrics.emit(status.memory(), monitor::put);
         DiskMetrics.emit(stats.diskCondition(), monitor::put);
         UnsupportedMetrics.emit(monitor::put);
         return monitor.values;

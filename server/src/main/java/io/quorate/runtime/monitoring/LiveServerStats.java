@@ -17,6 +17,7 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
 import io.quorate.replica.SessionsAndWatches;
+import io.quorate.model.SubtreeGrowth;
 import io.quorate.replica.Status;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ConfigReload;
@@ -67,6 +68,7 @@ public final class LiveServerStats implements ServerStats {
     private final String initialConfiguration;
     private final DiskUsage disk;
     private final ConditionTracker conditions = new ConditionTracker(System::nanoTime, System::currentTimeMillis);
+    private final GrowthReport growth = new GrowthReport();
     private final CertificatesInUse certificates = new CertificatesInUse();
     private final LeaderChanges leaderChanges = new LeaderChanges(this::status, this::post);
 
@@ -119,6 +121,12 @@ public final class LiveServerStats implements ServerStats {
         tree = applied;
         status = now;
         recentEvents.onStatus(now);
+        growth.onStatus(now.memory(), applied);
+    }
+
+    @Override
+    public List<SubtreeGrowth> grownSubtrees() {
+        return growth.subtrees();
     }
 
     public void onReload(ConfigReload reload) {

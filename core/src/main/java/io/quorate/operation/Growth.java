@@ -44,7 +44,9 @@ public final class Growth {
         List<Txn> members = txn instanceof Txn.Multi multi ? multi.txns() : List.of(txn);
         Tree tree = before;
         for (int i = 0; i < members.size(); i++) {
-            Tree next = i == members.size() - 1 ? after : tree.apply(header, members.get(i)).tree();
+            Tree next = i == members.size() - 1
+                    ? after
+                    : tree.apply(header, members.get(i)).tree();
             long bytes = next.memoryBytes() - tree.memoryBytes();
             if (bytes > 0 && members.get(i) instanceof Txn.ZnodeTxn member) {
                 add(member, bytes);

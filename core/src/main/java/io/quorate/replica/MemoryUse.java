@@ -30,7 +30,7 @@ public record MemoryUse(
     /// The watches and credentials on this server.
     ///
     /// @param limitBytes shrinks as the tree grows; 0 for no limit
-    /// @param refusedRequests the watches, credentials and new sessions that this server has refused, since its start
+    /// @param refusedRequests the watches, credentials and new sessions that this server has refused
     public record Clients(long usedBytes, long limitBytes, long refusedRequests) {
         public static final Clients NONE = new Clients(0, 0, 0);
 

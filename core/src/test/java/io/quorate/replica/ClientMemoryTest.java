@@ -38,7 +38,8 @@ final class ClientMemoryTest {
     }
 
     private ErrorCode watch(TestClient client) {
-        return ensemble.call(client, new Request.Watchable(OpCode.EXISTS, "/" + LONG_NAME + paths++, true)).error();
+        return ensemble.call(client, new Request.Watchable(OpCode.EXISTS, "/" + LONG_NAME + paths++, true))
+                .error();
     }
 
     private TestClient flooded() {
@@ -55,9 +56,12 @@ final class ClientMemoryTest {
         TestClient flood = flooded();
 
         assertThat(use().isFull()).isTrue();
-        assertThat(ensemble.call(flood, new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1)).error())
+        assertThat(ensemble.call(flood, new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1))
+                        .error())
                 .isEqualTo(BAD_ARGUMENTS);
-        assertThat(ensemble.call(flood, new Request.Watchable(OpCode.EXISTS, "/", false)).error()).isEqualTo(OK);
+        assertThat(ensemble.call(flood, new Request.Watchable(OpCode.EXISTS, "/", false))
+                        .error())
+                .isEqualTo(OK);
         assertThat(watch(modest)).isEqualTo(NO_NODE);
         assertThat(use().refusedRequests()).isEqualTo(2);
 
@@ -93,7 +97,8 @@ final class ClientMemoryTest {
     void watchesThatCannotBeRestoredCloseTheConnection() {
         TestClient flood = flooded();
 
-        flood.send(new Request.SetWatches(OpCode.SET_WATCHES, 0, List.of(), List.of("/a"), List.of(), List.of(), List.of()));
+        flood.send(new Request.SetWatches(
+                OpCode.SET_WATCHES, 0, List.of(), List.of("/a"), List.of(), List.of(), List.of()));
 
         assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.MEMORY);
     }

@@ -65,8 +65,10 @@ final class MemoryLimitTest {
     }
 
     private List<ErrorCode> multi(TestClient client, Request... operations) {
-        Response body = ensemble.call(client, new Request.Multi(OpCode.MULTI, List.of(operations))).body();
-        return ((Response.Multi) body).results().stream().map(Response.Result::error).toList();
+        Response body = ensemble.call(client, new Request.Multi(OpCode.MULTI, List.of(operations)))
+                .body();
+        return ((Response.Multi) body)
+                .results().stream().map(Response.Result::error).toList();
     }
 
     /// Creates `/n0`, `/n1` and so on until that is refused, and returns how many were created.
@@ -91,7 +93,10 @@ final class MemoryLimitTest {
         assertThat(call(client, set("/n1", 5000))).isEqualTo(BAD_ARGUMENTS);
         assertThat(call(client, set("/n1", 2000))).isEqualTo(OK);
         assertThat(ensemble.status(3).memory().refusedWrites()).isEqualTo(2);
-        assertThat(ensemble.reports(Effect.Warning.class)).singleElement().asString().contains("/n", "memory limit");
+        assertThat(ensemble.reports(Effect.Warning.class))
+                .singleElement()
+                .asString()
+                .contains("/n", "memory limit");
 
         assertThat(call(client, new Request.Delete("/n0", -1))).isEqualTo(OK);
         assertThat(ensemble.status(1).memory().full()).isFalse();
@@ -114,7 +119,8 @@ final class MemoryLimitTest {
         multi(client, create("/a", 0, PERSISTENT), create("/a/b", 0, PERSISTENT));
         fill(client, 2000, PERSISTENT);
 
-        assertThat(multi(client, create("/x0", 2000, PERSISTENT), new Request.Delete("/n0", -1))).containsOnly(OK);
+        assertThat(multi(client, create("/x0", 2000, PERSISTENT), new Request.Delete("/n0", -1)))
+                .containsOnly(OK);
         assertThat(multi(
                         client,
                         new Request.Delete("/n1", -1),
@@ -208,7 +214,9 @@ final class MemoryLimitTest {
         ensemble.run(2000);
 
         assertThat(ensemble.tree(1).memoryBytes()).isBetween(LIMIT, LIMIT + LIMIT / 4 + 2048);
-        assertThat(ensemble.clients).filteredOn(TestClient::isConnected).hasSize(ensemble.tree(1).sessionCount());
+        assertThat(ensemble.clients)
+                .filteredOn(TestClient::isConnected)
+                .hasSize(ensemble.tree(1).sessionCount());
         assertThat(ensemble.clients).allMatch(client -> client.isConnected() || client.hasLostConnection());
         assertThat(ensemble.clients).allMatch(client -> client.expired == 0);
     }

@@ -21,7 +21,8 @@ final class MemoryCostTest {
 
     private long growthBy(Txn txn) {
         long before = tree.memoryBytes();
-        tree = tree.apply(new TxnHeader(new SessionId(1), 0, tree.zxid().next(), 0), txn).tree();
+        tree = tree.apply(new TxnHeader(new SessionId(1), 0, tree.zxid().next(), 0), txn)
+                .tree();
         return tree.memoryBytes() - before;
     }
 
@@ -85,7 +86,8 @@ final class MemoryCostTest {
     void aDecimalCounterNeverGrows() {
         create("/counter", 1, Acl.OPEN);
 
-        assertThat(growthBy(new Txn.SetData(OpCode.SET_DATA, "/counter", new byte[20], 1))).isZero();
+        assertThat(growthBy(new Txn.SetData(OpCode.SET_DATA, "/counter", new byte[20], 1)))
+                .isZero();
     }
 
     @Test
@@ -106,7 +108,9 @@ final class MemoryCostTest {
 
         assertThat(grown).extracting(SubtreeGrowth::path).containsExactly("/app/queue", "/jobs");
         assertThat(grown).extracting(SubtreeGrowth::znodes).containsExactly(50L, 100L);
-        assertThat(GrownSubtrees.of(tree, Zxid.ZERO)).extracting(SubtreeGrowth::path).containsExactly("/old");
+        assertThat(GrownSubtrees.of(tree, Zxid.ZERO))
+                .extracting(SubtreeGrowth::path)
+                .containsExactly("/old");
         assertThat(GrownSubtrees.of(tree, tree.zxid())).isEmpty();
     }
 }

@@ -85,7 +85,8 @@ final class ClientMemory {
     private boolean isHeavy(Client client) {
         if (clock.nowNanos() >= rescanAtNanos) {
             rescanAtNanos = clock.nowNanos() + RESCAN_NANOS;
-            heaviestBytes = clients.unordered().stream().mapToLong(this::bytesOf).max().orElse(0);
+            heaviestBytes =
+                    clients.unordered().stream().mapToLong(this::bytesOf).max().orElse(0);
         }
         return bytesOf(client) > heaviestBytes / 2;
     }

@@ -41,7 +41,8 @@ final class SessionAdmission {
     String refusal(String address) {
         MemoryLimit limit = memory.limit();
         if (!limit.allowsSession(history.preparedTree(), localBytes())) {
-            return "no room for another session beside %d".formatted(history.tree().sessionCount() + localSessions.size());
+            return "no room for another session beside %d"
+                    .formatted(history.tree().sessionCount() + localSessions.size());
         }
         forgetExpired();
         int count = abandonedByAddress.getOrDefault(address, 0);
@@ -57,8 +58,8 @@ final class SessionAdmission {
             return;
         }
         long ageMillis = (clock.nowNanos() - client.openedAtNanos()) / 1_000_000;
-        boolean exists =
-                localSessions.contains(client.session()) || history.tree().sessions().containsKey(client.session());
+        boolean exists = localSessions.contains(client.session())
+                || history.tree().sessions().containsKey(client.session());
         if (!client.isOpen() || (exists && ageMillis < client.timeoutMillis())) {
             forgetExpired();
             abandoned.add(new Abandoned(client.address(), clock.nowMillis() + client.timeoutMillis()));

@@ -38,7 +38,8 @@ final class SessionHandshakes {
     /// The number of unanswered revalidation requests for each session.
     private final Map<SessionId, Integer> pendingRevalidations = new HashMap<>();
 
-    SessionHandshakes(ServerContext context, ConnectedClients clients, SessionAdmission admission, ClientMemory memory) {
+    SessionHandshakes(
+            ServerContext context, ConnectedClients clients, SessionAdmission admission, ClientMemory memory) {
         this.admission = admission;
         this.memory = memory;
         settings = context.settings();

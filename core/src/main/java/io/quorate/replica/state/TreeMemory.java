@@ -37,7 +37,7 @@ public final class TreeMemory {
 
     private long refusedWrites;
     private long lastRefusalNanos;
-    
+
     /// A delete that takes the tree below this size ends that time early.
     private long fullAboveBytes;
 

@@ -1,8 +1,10 @@
 package io.quorate.acceptance.harness;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import javax.management.MBeanServerFactory;
@@ -10,7 +12,10 @@ import javax.security.sasl.SaslException;
 import org.apache.zookeeper.jmx.MBeanRegistry;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.ServerConfig;
+import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServerMain;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.quorum.CommitProcessor;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
@@ -70,9 +75,44 @@ public final class ZooKeeperLauncher implements AutoCloseable {
                         super.start();
                         boolean _ = started.complete(this::shutdown);
                     }
+
+                    @Override
+                    public void setZKDatabase(ZKDatabase unused) {
+                        super.setZKDatabase(new PatientDatabase(getTxnFactory()));
+                    }
                 };
             }
         }.runFromConfig(config);
+    }
+
+    /// A peer that leaves its role replays the rest of its log, without waiting for the thread that applies txns. If
+    /// that thread is in the middle of one, the peer fails with "Committed proposal cached out of order" and keeps
+    /// its ports open. This database waits for the thread.
+    private static final class PatientDatabase extends ZKDatabase {
+        PatientDatabase(FileTxnSnapLog files) {
+            super(files);
+        }
+
+        @Override
+        public long fastForwardDataBase() throws IOException {
+            var threads = new Thread[2 * Thread.activeCount()];
+            for (Thread thread : Arrays.copyOf(threads, Thread.enumerate(threads))) {
+                // Each running server has its own class loader, so this matches only its own thread.
+                if (thread instanceof CommitProcessor) {
+                    awaitEnd(thread);
+                }
+            }
+            return super.fastForwardDataBase();
+        }
+
+        private static void awaitEnd(Thread thread) {
+            try {
+                // Limited, since the thread may need a lock that the caller holds.
+                boolean _ = thread.join(Duration.ofSeconds(2));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private void runStandalone(QuorumPeerConfig config) throws Exception {

@@ -23,7 +23,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
-/// An ensemble in this JVM, on real ports, each server with a `dataLogDir`.
+/// An ensemble in this JVM, on real ports, each server with a `dataLogDir`. Only `syncLimit` applies, so
+/// that a busy machine causes no change of leader.
 public final class ThreeServers implements AutoCloseable {
     public static final List<Integer> IDS = List.of(1, 2, 3);
 
@@ -49,6 +50,7 @@ public final class ThreeServers implements AutoCloseable {
                     tickTime=2000
                     initLimit=10
                     syncLimit=5
+                    leaderTimeoutMillis=0
                     clientPortAddress=127.0.0.1
                     clientPort=%d
                     admin.enableServer=false

@@ -28,9 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `status --can-stop` and `leader` with real servers, the default whitelist, and no client ports in the server lines.
 final class EnsembleCommandsTest {
-    /// Only `syncLimit` applies, so that a busy machine causes no change of leader.
-    private static final String SETTINGS = "leaderTimeoutMillis=0\n";
-
     @TempDir
     private Path directory;
 
@@ -60,7 +57,7 @@ final class EnsembleCommandsTest {
 
     @Test
     void aFollowerThatIsStoppedOrOnlyRepliesToSrvrDoesNotCount() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, SETTINGS)
+        try (ThreeServers servers = new ThreeServers(directory, "")
                         .withDefaultAccess()
                         .start();
                 ServerSocket lagging = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
@@ -110,7 +107,7 @@ final class EnsembleCommandsTest {
     void theLeaderChangesForThoseWhoMayChangeIt() throws Exception {
         Path token = Files.writeString(directory.resolve("token"), "secret\n");
         try (ThreeServers servers = new ThreeServers(
-                        directory, SETTINGS + "console.changes=true\nadmin.tokenPath=" + token + "\n")
+                        directory, "console.changes=true\nadmin.tokenPath=" + token + "\n")
                 .withDefaultAccess()
                 .start()) {
             String all = servers.connectString();

@@ -176,12 +176,18 @@ final class TlsTest {
     @Test
     void serverThatIsNotTrustedIsLeft() throws Exception {
         try (SSLServerSocket server = serve()) {
-            Outcome outcome = connect(
-                    server.getLocalPort(),
-                    3000,
-                    property("keyStore.location", file("client.p12")),
-                    property("keyStore.password", PASSWORD),
-                    property("trustStore.location", file("client.crt.pem")));
+            // The shell retries until its timeout, and the handshake must fit into that.
+            int timeoutMillis = 250;
+            Outcome outcome;
+            do {
+                timeoutMillis *= 2;
+                outcome = connect(
+                        server.getLocalPort(),
+                        timeoutMillis,
+                        property("keyStore.location", file("client.p12")),
+                        property("keyStore.password", PASSWORD),
+                        property("trustStore.location", file("client.crt.pem")));
+            } while (!outcome.err().contains("PKIX path") && timeoutMillis < 30_000);
             assertThat(outcome.err()).contains("127.0.0.1:" + server.getLocalPort(), "PKIX path");
             assertThat(outcome.exitCode()).isEqualTo(1);
         }

@@ -99,14 +99,19 @@ final class CuratorQueuesTest extends CuratorRecipes {
     @Test
     void delayedItemsWaitForTheirTime() throws Exception {
         var collector = new Collector();
+        long now = System.currentTimeMillis();
         try (DistributedDelayQueue<String> producer = queue(0, null, "/delayed").buildDelayQueue();
                 DistributedDelayQueue<String> consumer =
                         queue(1, collector, "/delayed").buildDelayQueue()) {
             producer.start();
+            producer.put("later", now + 1_000);
+            producer.put("now", now);
+            Eventually.holds(
+                    "all items are queued",
+                    () -> participants.synced(1).getChildren().forPath(root + "/delayed").size() == 2);
             consumer.start();
-            producer.put("later", System.currentTimeMillis() + 1_000);
-            producer.put("now", System.currentTimeMillis());
             Eventually.holds("all items are consumed", () -> collector.items.size() == 2);
+            assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(now + 1_000);
         }
         assertThat(collector.items).containsExactly("now", "later");
     }

@@ -63,18 +63,19 @@ final class JavaClientSessionsTest {
     /// Resumes the session on another server, with its id and password.
     private StockClient attach(ZooKeeper session, byte[] password, int server) {
         String address = ensemble.member(server).address();
-        return StockClient.attach(address, SHORT_MILLIS, session.getSessionId(), password);
+        return StockClient.attach(address, StockClient.SESSION_TIMEOUT_MILLIS, session.getSessionId(), password);
     }
 
     @Test
-    void timeoutsAreNegotiatedWithinTheLimitsOfTheServer() {
-        try (StockClient hasty = StockClient.connect(ensemble.member(1).address(), 900);
+    void timeoutsAreNegotiatedWithinTheLimitsOfTheServer() throws Exception {
+        // ZooKeeper's client would give up if the handshake took longer than so short a timeout.
+        try (var hasty = new RawSession(ensemble.member(1), 900);
                 StockClient patient = StockClient.connect(ensemble.connectString(), 1_000_000);
                 StockClient usual = StockClient.connect(ensemble.connectString(), 12_345)) {
-            assertThat(hasty.zk().getSessionTimeout()).isEqualTo(1_000);
+            assertThat(hasty.timeoutMillis()).isEqualTo(1_000);
             assertThat(patient.zk().getSessionTimeout()).isEqualTo(60_000);
             assertThat(usual.zk().getSessionTimeout()).isEqualTo(12_345);
-            assertThat(hasty.zk().getSessionId())
+            assertThat(usual.zk().getSessionId())
                     .isNotEqualTo(patient.zk().getSessionId())
                     .isNotZero();
         }
@@ -92,8 +93,11 @@ final class JavaClientSessionsTest {
 
     @Test
     void aSessionMovesToAnotherServerWithItsPassword() throws Exception {
-        try (StockClient first = StockClient.connect(ensemble.member(1))) {
+        try (TcpProxy proxy = TcpProxy.to(ensemble.member(1).clientPort());
+                StockClient first = StockClient.connect(proxy.address(), StockClient.SESSION_TIMEOUT_MILLIS)) {
             String path = createEphemeral(first, "e");
+            // Otherwise the first client takes the session back after a second.
+            proxy.disconnect();
             try (StockClient second = attach(first.zk(), first.zk().getSessionPasswd(), 2)) {
                 second.awaitConnected();
                 assertThat(second.zk().getSessionId()).isEqualTo(first.zk().getSessionId());
@@ -128,7 +132,7 @@ final class JavaClientSessionsTest {
             silent.createEphemeral(path);
             lastPingNanos = System.nanoTime();
             silent.ping();
-            awaitSeen(path);
+            observer.zk().sync(path);
             awaitGone(path);
         }
         long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastPingNanos);

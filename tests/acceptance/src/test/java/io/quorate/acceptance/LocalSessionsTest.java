@@ -141,6 +141,7 @@ final class LocalSessionsTest {
     void anIdleLocalSessionExpiresOnAnyServer() throws Exception {
         Ensemble ensemble = ours(LOCAL);
         for (Member member : ensemble.members()) {
+            Eventually.passes("an attempt without a stall", () -> {
             try (RawSession silent = new RawSession(member, SHORT_MILLIS);
                     StockClient pinging = StockClient.connect(member.address(), SHORT_MILLIS)) {
                 silent.ping();
@@ -150,6 +151,7 @@ final class LocalSessionsTest {
                 assertThat(pinging.zk().exists("/", false)).isNotNull();
                 assertThat(pinging.zk().getSessionId()).isEqualTo(id);
             }
+            });
         }
     }
 

@@ -31,6 +31,9 @@ public final class Ensemble implements AutoCloseable {
             "admin.enableServer", "false",
             "4lw.commands.whitelist", "*");
 
+    /// With the default, a disk that stalls for a second replaces the leader, and few tests expect that.
+    public static final int LEADER_TIMEOUT_MILLIS = 5_000;
+
     private final Plan plan;
     private final List<Member> members;
     private final @Nullable EnsembleProxies proxies;
@@ -68,6 +71,10 @@ public final class Ensemble implements AutoCloseable {
         members = Collections.unmodifiableList(all);
         proxies = proxied ? new EnsembleProxies(members) : null;
         var merged = new HashMap<>(SETTINGS);
+        // A test that chooses `syncLimit` is about detecting failures, and gets the default timeout.
+        if (!settings.containsKey("syncLimit")) {
+            merged.put("leaderTimeoutMillis", Integer.toString(LEADER_TIMEOUT_MILLIS));
+        }
         merged.putAll(settings);
         syncLimit = Duration.ofMillis(
                 (long) Integer.parseInt(merged.get("tickTime")) * Integer.parseInt(merged.get("syncLimit")));

@@ -27,9 +27,13 @@ agreed() {
   case $answer in y | Y | yes) ;; *) return 1 ;; esac
 }
 
-apt_install() {
+apt_update() {
   [ -n "${apt_updated:-}" ] || as_root apt-get update -qq >/dev/null || return 1
   apt_updated=yes
+}
+
+apt_install() {
+  apt_update || return 1
   as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
 }
 

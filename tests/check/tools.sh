@@ -4,7 +4,7 @@
 have() { command -v "$1" >/dev/null 2>&1; }
 
 # Prints the Debian packages of what is missing. The acceptance tests use clients in Python, C and JavaScript, a
-# Kerberos server and a browser.
+# Kerberos server, a browser and Prometheus.
 missing_packages() {
   have shellcheck || echo shellcheck
   have ps || echo procps
@@ -16,7 +16,21 @@ missing_packages() {
   [ -x /usr/bin/chromium ] || echo chromium
   have node || echo nodejs
   have npm || echo npm
+  have prometheus && have promtool || echo prometheus
 }
+
+# Takes only the two programs from Debian's packages, since installing those would start a service. From Debian 13 on,
+# promtool is a package of its own.
+install_prometheus() (
+  work=$(mktemp -d) || exit 1
+  trap 'rm -rf "$work"' EXIT
+  cd "$work" && apt_update && apt-get download -qq -o APT::Sandbox::User="$(id -un)" prometheus &&
+    dpkg-deb -x prometheus_*.deb . || exit 1
+  if [ ! -x usr/bin/promtool ]; then
+    apt-get download -qq -o APT::Sandbox::User="$(id -un)" promtool && dpkg-deb -x promtool_*.deb . || exit 1
+  fi
+  as_root install -D -t /usr/local/bin usr/bin/prometheus usr/bin/promtool
+)
 
 # Tests run servers on the oldest supported Java, and the test kit on an older one. They are skipped without.
 missing_javas() {
@@ -35,7 +49,8 @@ need_tools() {
     have apt-get || die "There is no apt-get to install them with. ./check quick runs without them."
     agreed "Install them, and older Javas for the tests that use them?" || die "Nothing was installed. ./check quick runs without them."
     # shellcheck disable=SC2086  # a list
-    apt_install $packages || die "apt-get could not install them."
+    apt_install ${packages%prometheus} || die "apt-get could not install them."
+    [ "$packages" = "${packages%prometheus}" ] || install_prometheus || die "Prometheus could not be installed."
   fi
   for release in $(missing_javas); do
     install_java "$release" jre || say "Java $release could not be installed: the tests on it are skipped."

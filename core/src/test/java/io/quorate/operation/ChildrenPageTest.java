@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -176,11 +177,21 @@ class ChildrenPageTest {
 
     /// Pages through 24 MB of names, which is fast only if the last page costs no more than the first.
     @Test
+    @Tag("long")
     void aMillionChildrenAreListed() {
+        assertThat(countPages(1_000_000)).isBetween(100, 120);
+    }
+
+    @Test
+    void manyChildrenAreListedInPagesOfLimitedSize() {
+        assertThat(countPages(100_000)).isBetween(10, 12);
+    }
+
+    private int countPages(int children) {
         byte[] none = {};
         TreeBuilder builder = new TreeBuilder();
         builder.addReadOnly("", none, StoredStat.ZERO).addReadOnly("/p", none, StoredStat.ZERO);
-        for (int i = 0; i < 1_000_000; i++) {
+        for (int i = 0; i < children; i++) {
             builder.addReadOnly("/p/member-with-number-%07d".formatted(i), none, StoredStat.ZERO);
         }
         service.tree = builder.build(Zxid.ZERO);
@@ -196,7 +207,7 @@ class ChildrenPageTest {
             assertThat(bytes).isLessThanOrEqualTo(256 << 10);
             page = names("/p" + PAGES + "/" + page.getLast());
         }
-        assertThat(count).isEqualTo(1_000_000);
-        assertThat(pages).isBetween(100, 120);
+        assertThat(count).isEqualTo(children);
+        return pages;
     }
 }

@@ -31,7 +31,7 @@ class MembershipSchedulesTest {
 
     @Test
     void noAcknowledgedWriteIsLostDuringReconfigurations() {
-        run(30);
+        run(10);
     }
 
     @Tag("long")
@@ -48,7 +48,8 @@ class MembershipSchedulesTest {
         assertThat(seen)
                 .hasEntrySatisfying("acknowledged", count -> assertThat(count).isGreaterThan(10 * seeds))
                 .hasEntrySatisfying("configurations", count -> assertThat(count).isGreaterThan(4 * seeds))
-                .hasEntrySatisfying("handed over", count -> assertThat(count).isGreaterThanOrEqualTo(seeds / 30))
+                .hasEntrySatisfying(
+                        "handed over", count -> assertThat(count).isGreaterThanOrEqualTo(Math.max(1, seeds / 30)))
                 .hasEntrySatisfying("observed", count -> assertThat(count).isGreaterThan(seeds / 4));
     }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// gap unless a purge or a restore has made one.
 @Timeout(600)
 final class RandomHistoryTest {
-    private static final int STEPS = 30;
+    private static final int STEPS = Boolean.getBoolean("tests.long") ? 30 : 10;
 
     /// The znodes below `/app`, each with the hash of its data.
     private record State(Zxid zxid, long millis, Map<String, Integer> znodes) {}

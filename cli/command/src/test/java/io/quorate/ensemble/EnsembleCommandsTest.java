@@ -57,9 +57,8 @@ final class EnsembleCommandsTest {
 
     @Test
     void aFollowerThatIsStoppedOrOnlyRepliesToSrvrDoesNotCount() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "")
-                        .withDefaultAccess()
-                        .start();
+        try (ThreeServers servers =
+                        new ThreeServers(directory, "").withDefaultAccess().start();
                 ServerSocket lagging = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String all = servers.connectString();
             assertThat(canStop(all, servers.address(2), "--wait", 60).succeeded())
@@ -106,8 +105,7 @@ final class EnsembleCommandsTest {
     @Test
     void theLeaderChangesForThoseWhoMayChangeIt() throws Exception {
         Path token = Files.writeString(directory.resolve("token"), "secret\n");
-        try (ThreeServers servers = new ThreeServers(
-                        directory, "console.changes=true\nadmin.tokenPath=" + token + "\n")
+        try (ThreeServers servers = new ThreeServers(directory, "console.changes=true\nadmin.tokenPath=" + token + "\n")
                 .withDefaultAccess()
                 .start()) {
             String all = servers.connectString();

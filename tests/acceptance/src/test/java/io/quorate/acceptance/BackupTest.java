@@ -9,6 +9,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// `quorate backup` of running ensembles, and servers restored from the backup.
 final class BackupTest {
@@ -41,8 +42,13 @@ final class BackupTest {
         return ensemble.start();
     }
 
+    /// Other tests back up a Quorate leader, too.
+    static List<Flavor> leaders() {
+        return Variants.of(List.of(Flavor.APACHE), List.of(QUORATE));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"APACHE", "QUORATE"})
+    @MethodSource("leaders")
     void anEnsembleComesBackAsItWasAtAnyMoment(Flavor leader) throws Exception {
         Flavor other = leader.other();
         Ensemble ensemble =

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Servers are killed while clients write. Afterwards all servers have the same data, including every acknowledged
-/// write.
+/// write. Without the long profile, `StormTest` checks this.
+@Tag("long")
 final class CrashTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
@@ -29,7 +30,6 @@ final class CrashTest {
     }
 
     @Test
-    @Tag("long")
     void nothingAcknowledgedIsLostInALongStorm() throws Exception {
         storm(100);
     }

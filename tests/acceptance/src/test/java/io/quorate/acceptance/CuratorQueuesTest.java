@@ -108,7 +108,12 @@ final class CuratorQueuesTest extends CuratorRecipes {
             producer.put("now", now);
             Eventually.holds(
                     "all items are queued",
-                    () -> participants.synced(1).getChildren().forPath(root + "/delayed").size() == 2);
+                    () -> participants
+                                    .synced(1)
+                                    .getChildren()
+                                    .forPath(root + "/delayed")
+                                    .size()
+                            == 2);
             consumer.start();
             Eventually.holds("all items are consumed", () -> collector.items.size() == 2);
             assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(now + 1_000);

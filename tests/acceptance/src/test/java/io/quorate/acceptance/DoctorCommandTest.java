@@ -9,6 +9,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// `quorate doctor` on servers of both flavors, running and dead.
 final class DoctorCommandTest {
@@ -62,8 +64,12 @@ final class DoctorCommandTest {
         assertThat(one.versionTwo().resolve("snapshot.1")).exists();
     }
 
+    static List<Flavor> crashingFlavors() {
+        return Variants.of(List.of(QUORATE), List.of(APACHE));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"APACHE", "QUORATE"})
+    @MethodSource("crashingFlavors")
     void filesAfterACrashAreHealthy(Flavor flavor) throws Exception {
         Ensemble ensemble = filled(three(flavor).asProcesses());
         ensemble.killAll();

@@ -142,15 +142,15 @@ final class LocalSessionsTest {
         Ensemble ensemble = ours(LOCAL);
         for (Member member : ensemble.members()) {
             Eventually.passes("an attempt without a stall", () -> {
-            try (RawSession silent = new RawSession(member, SHORT_MILLIS);
-                    StockClient pinging = StockClient.connect(member.address(), SHORT_MILLIS)) {
-                silent.ping();
-                long id = pinging.zk().getSessionId();
-                assertThat(count(member, "local")).isEqualTo(2);
-                Eventually.holds("the idle session expires", () -> count(member, "local") == 1);
-                assertThat(pinging.zk().exists("/", false)).isNotNull();
-                assertThat(pinging.zk().getSessionId()).isEqualTo(id);
-            }
+                try (RawSession silent = new RawSession(member, SHORT_MILLIS);
+                        StockClient pinging = StockClient.connect(member.address(), SHORT_MILLIS)) {
+                    silent.ping();
+                    long id = pinging.zk().getSessionId();
+                    assertThat(count(member, "local")).isEqualTo(2);
+                    Eventually.holds("the idle session expires", () -> count(member, "local") == 1);
+                    assertThat(pinging.zk().exists("/", false)).isNotNull();
+                    assertThat(pinging.zk().getSessionId()).isEqualTo(id);
+                }
             });
         }
     }

@@ -11,6 +11,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.time.Duration;
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Servers join and leave a running ensemble, with Quorate only and mixed with ZooKeeper in every role.
 final class MembershipTest {
@@ -35,8 +38,14 @@ final class MembershipTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
+    static List<Arguments> oddAndEvenServers() {
+        return Variants.of(
+                List.of(Arguments.of(Flavor.QUORATE, Flavor.QUORATE), Arguments.of(Flavor.QUORATE, Flavor.APACHE)),
+                List.of(Arguments.of(Flavor.APACHE, Flavor.QUORATE)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"QUORATE, QUORATE", "QUORATE, APACHE", "APACHE, QUORATE"})
+    @MethodSource("oddAndEvenServers")
     void growsFromOneToFiveAndShrinksToThree(Flavor odd, Flavor even) throws Exception {
         List<Flavor> flavors = List.of(odd, even, odd, even, odd);
         Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 1, Set.of()), RECONFIGURABLE);

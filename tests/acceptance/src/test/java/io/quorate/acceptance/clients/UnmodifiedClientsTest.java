@@ -6,6 +6,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.JavaClient;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Unmodified clients, each in its own process, with three servers of which some are killed.
 final class UnmodifiedClientsTest {
@@ -75,8 +76,12 @@ final class UnmodifiedClientsTest {
         return new ClientRunner(ensemble, STAGE.directory());
     }
 
+    static List<String> javaClients() {
+        return Variants.of(List.of("3.4.14", "3.10.0"), List.of("3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.7"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.7", "3.10.0"})
+    @MethodSource("javaClients")
     void eachJavaClientDoesAllThatItKnows(String version) {
         int minor = Integer.parseInt(version.split("\\.", -1)[1]);
         var steps = new ArrayList<String>();

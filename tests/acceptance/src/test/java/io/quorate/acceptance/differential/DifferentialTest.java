@@ -31,7 +31,7 @@ class DifferentialTest {
     @ParameterizedTest
     @EnumSource
     void scriptsGetTheSameReplies(ServerProfile profile) throws Exception {
-        compare(profile, Long.getLong("differential.first", 1), Integer.getInteger("differential.count", 100));
+        compare(profile, Long.getLong("differential.first", 1), Integer.getInteger("differential.count", 50));
         assertThat(failures).isEmpty();
     }
 

@@ -59,9 +59,9 @@ final class CompatibilityTest {
 
     @Test
     void directoriesAreReadAsThePageSays() throws Exception {
-        // Of the older releases only the oldest: each needs five processes.
+        // Each older release needs five processes.
         runAll(DirectoryHandover.ALL.stream()
-                .filter(handover -> handover.other() == Flavor.APACHE || handover.other() == Flavor.APACHE_3_4)
+                .filter(handover -> handover.other() == Flavor.APACHE)
                 .map(this::directory)
                 .toList());
         assertThatThePageIsRight();

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Mixed ensembles that `docs/compatibility.md` has no column for, with either flavor as leader.
+@Tag("long")
 @ExtendWith(ExtendedTypes.class)
 final class MixedEnsembleTest {
     @RegisterExtension
@@ -39,7 +40,6 @@ final class MixedEnsembleTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @CsvSource({
         "4, APACHE, QUORATE, APACHE, QUORATE, APACHE",
         "3, QUORATE, APACHE, APACHE, QUORATE, QUORATE",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -27,6 +28,12 @@ final class ReleasedDataTest {
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
+
+    /// The long profile adds the older ones.
+    static List<Release> newestRelease() {
+        List<Release> all = Release.all();
+        return Variants.of(List.of(all.getLast()), all.subList(0, all.size() - 1));
+    }
 
     private ReleasedServer start(Path directory) throws IOException {
         return testbed.closing(ReleasedServer.start(List.of(directory)).getFirst());
@@ -127,7 +134,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RELEASES)
+    @MethodSource("newestRelease")
     void anEnsembleOpensReleasedData(Release release) throws Exception {
         Path directory = release.unpack("ensemble.tar.gz", testbed.directory().resolve("ensemble"));
         List<ReleasedServer> servers = ReleasedServer.start(
@@ -143,7 +150,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RELEASES)
+    @MethodSource("newestRelease")
     void backupsAndSnapshotsAreRestored(Release release) throws Exception {
         Path backup = release.unpack("backup.tar.gz", testbed.directory().resolve("backup"));
         Path restored = release.unpack("alone.tar.gz", testbed.directory().resolve("restored"));

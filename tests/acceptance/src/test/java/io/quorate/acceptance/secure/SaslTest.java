@@ -10,6 +10,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
@@ -22,7 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// SASL with passwords, for clients and between servers, also together with ZooKeeper.
 final class SaslTest {
@@ -70,28 +73,28 @@ final class SaslTest {
         return settings;
     }
 
-    /// Each shell with each server.
+    static List<Arguments> serversAndShells() {
+        return Variants.of(
+                List.of(Arguments.of(QUORATE, APACHE), Arguments.of(APACHE, QUORATE)),
+                List.of(Arguments.of(QUORATE, QUORATE), Arguments.of(APACHE, APACHE)));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"QUORATE", "APACHE"})
-    void aPasswordAuthenticatesAClient(Flavor server) {
+    @MethodSource("serversAndShells")
+    void aPasswordAuthenticatesAClient(Flavor server, Flavor shell) {
         String address = ensemble(List.of(server), forClients("superUser", "root"))
                 .start()
                 .connectString();
-        for (Flavor shell : List.of(QUORATE, APACHE)) {
-            String path = "/hers-" + shell;
-            SaslShell alice = SaslShell.of(shell, jaas, "Alice");
-            String _ = alice.run(address, "create", path, "secret", "sasl:alice:cdrwa")
-                    .succeeded();
-            assertThat(alice.run(address, "get", path).succeeded()).contains("secret");
-            assertThat(SaslShell.of(shell, jaas, "Root")
-                            .run(address, "get", path)
-                            .succeeded())
-                    .contains("secret");
-            assertThat(SaslShell.of(shell, jaas, "Bob")
-                            .run(address, "get", path)
-                            .err())
-                    .contains("Insufficient permission");
-        }
+        SaslShell alice = SaslShell.of(shell, jaas, "Alice");
+        String _ = alice.run(address, "create", "/hers", "secret", "sasl:alice:cdrwa")
+                .succeeded();
+        assertThat(alice.run(address, "get", "/hers").succeeded()).contains("secret");
+        assertThat(SaslShell.of(shell, jaas, "Root")
+                        .run(address, "get", "/hers")
+                        .succeeded())
+                .contains("secret");
+        assertThat(SaslShell.of(shell, jaas, "Bob").run(address, "get", "/hers").err())
+                .contains("Insufficient permission");
     }
 
     @Test

@@ -11,19 +11,26 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 final class TlsTest {
+    private static TlsKeys keys;
+
     @AutoClose
     private final ScriptedServer server;
 
     private final Endpoint secure;
 
-    TlsTest(@TempDir Path directory) throws IOException {
-        TlsKeys keys = TlsKeys.create(directory);
+    @BeforeAll
+    static void createKeys(@TempDir Path directory) throws IOException {
+        keys = TlsKeys.create(directory);
+    }
+
+    TlsTest() throws IOException {
         server = ScriptedServer.start(keys);
         secure = new Endpoint(server.address().address(), keys);
     }

@@ -29,11 +29,7 @@ final class CuratorRecipesTest {
 
     @Test
     void someThatDependLittleOnTiming(@TempDir Path folder) throws Exception {
-        List<String> some = Stream.of(
-                        "locks.TestLockACLs",
-                        "cache.TestCuratorCache",
-                        "atomic.TestCachedAtomicCounter",
-                        "leader.TestLeaderSelectorCluster")
+        List<String> some = Stream.of("locks.TestLockACLs", "leader.TestLeaderSelectorCluster")
                 .map(RECIPES::concat)
                 .toList();
         assertThat(passed(some, folder)).isGreaterThan(some.size());

@@ -16,6 +16,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,10 @@ final class ExamplesTest {
 
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
     private static final Path INSTALLED = Path.of(System.getProperty("examples.repository"), "io/quorate");
-    private static final List<Integer> RELEASES = List.of(17, 21, 25);
+    private static final boolean LONG = Boolean.getBoolean("tests.long");
+
+    /// The Spring project runs on Java 25 in each profile.
+    private static final List<Integer> RELEASES = LONG ? List.of(17, 21, 25) : List.of(17);
 
     private static String log;
 
@@ -40,8 +44,10 @@ final class ExamplesTest {
                 modules.add(copy("junit", folder.resolve("java-" + release), "<project.build.sourceEncoding>", jvm));
             }
         }
-        String active = "<activation><activeByDefault>true</activeByDefault></activation>";
-        modules.add(copy("spring-boot", folder.resolve("boot-3"), "<id>boot-3</id>", active));
+        if (LONG) {
+            String active = "<activation><activeByDefault>true</activeByDefault></activation>";
+            modules.add(copy("spring-boot", folder.resolve("boot-3"), "<id>boot-3</id>", active));
+        }
         modules.add(copy("spring-boot", folder.resolve("boot-4"), "<id>boot-3</id>", ""));
         Files.writeString(folder.resolve("pom.xml"), """
                 <project>
@@ -64,6 +70,7 @@ final class ExamplesTest {
     }
 
     @Test
+    @Tag("long")
     void springBoot3() {
         assertThat(logOf("boot-3")).contains("(v3.", "Tests run: 2, Failures: 0");
     }

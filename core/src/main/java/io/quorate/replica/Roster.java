@@ -12,11 +12,17 @@ import java.util.TreeSet;
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if there was none
 /// @param formerMembers the voters that have had a leader's history since then. One that comes back empty has lost it
 /// @param memoryLimits the memory limit that each other server has reported, in bytes
-public record Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits) {
+/// @param birthMillis when the first leader of this history was elected, since 1970; 0 if unknown
+public record Roster(
+        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
     public static final Roster EMPTY = new Roster(0, Set.of(), Map.of());
 
     public Roster {
         formerMembers = Collections.unmodifiableSet(new TreeSet<>(formerMembers));
         memoryLimits = Collections.unmodifiableMap(new TreeMap<>(memoryLimits));
+    }
+
+    public Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits) {
+        this(recoveredEpoch, formerMembers, memoryLimits, 0);
     }
 }

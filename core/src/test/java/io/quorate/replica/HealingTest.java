@@ -267,6 +267,48 @@ final class HealingTest {
         assertThat(ensemble.leader()).isNull();
     }
 
+    @Test
+    void aMajorityThatHasBegunAnewStopsWhenASurvivorAppears() {
+        beginASecondHistory();
+
+        ensemble.start(1);
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.leader()).isNull();
+        assertThat(ensemble.status(1).rejoining().lacksQuorum()).isTrue();
+        recoverFrom(1);
+        assertAllHave("/first");
+    }
+
+    @Test
+    void aSurvivorAndASecondHistoryThatIsInUseLeaveEachOtherAlone() {
+        beginASecondHistory();
+        ensemble.kill(2, 3);
+        ensemble.sleep(11 * 60_000);
+
+        ensemble.startAll();
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.serves(1)).isFalse();
+        assertThat(ensemble.tree(1).find("/first")).isNotNull();
+        assertThat(ensemble.tree(ensemble.leaderId()).find("/second")).isNotNull();
+        assertThat(ensemble.reportsOf(1, Effect.Warning.class))
+                .anyMatch(warning -> warning.message().contains("has another history"));
+    }
+
+    /// Servers 2 and 3 come back empty while server 1 is down. Both histories are in epoch 1.
+    private void beginASecondHistory() {
+        ensemble.begin();
+        write(3, "/first");
+        ensemble.kill(1, 2, 3);
+        for (long id = 2; id <= 3; id++) {
+            ensemble.server(id).disk.wipe();
+            ensemble.start(id);
+        }
+        ensemble.passUntilServing(2, 3);
+        write(3, "/second");
+    }
+
     private void recoverFrom(long survivor) {
         ensemble.kill(survivor);
         ensemble.server(survivor).disk.recoverIn(RECOVERED_EPOCH);

@@ -10,17 +10,20 @@ import java.util.List;
 /// What a server tells the others about itself and the ensemble's past, at the end of a message:
 ///
 /// ```
-/// long MARKER, boolean rejoining, long recoveredEpoch, long memoryLimitBytes, int count, { long formerMember }...
+/// long MARKER, boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes,
+/// int count, { long formerMember }...
 /// ```
 ///
 /// ZooKeeper and earlier releases ignore these trailing bytes, and never send them.
 ///
 /// @param rejoining whether the sender may lack txns that it has acknowledged, and must not count for a quorum
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if the sender knows of none
+/// @param birthMillis when the first leader of the sender's history was elected, since 1970; 0 if unknown
 /// @param memoryLimitBytes the largest tree that the sender can hold; 0 for no limit
 /// @param formerMembers the voters that are known to have had a leader's history since that recovery
-public record PeerReport(boolean rejoining, long recoveredEpoch, long memoryLimitBytes, List<ServerId> formerMembers) {
-    public static final PeerReport NONE = new PeerReport(false, 0, 0, List.of());
+public record PeerReport(
+        boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, List<ServerId> formerMembers) {
+    public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, List.of());
 
     private static final long MARKER = 0x51756f7261746534L;
 
@@ -35,6 +38,7 @@ public record PeerReport(boolean rejoining, long recoveredEpoch, long memoryLimi
         out.writeLong(MARKER);
         out.writeBoolean(rejoining);
         out.writeLong(recoveredEpoch);
+        out.writeLong(birthMillis);
         out.writeLong(memoryLimitBytes);
         out.writeInt(formerMembers.size());
         formerMembers.forEach(server -> out.writeLong(server.value()));
@@ -50,11 +54,12 @@ public record PeerReport(boolean rejoining, long recoveredEpoch, long memoryLimi
             throw new MalformedException(
                     "recovery in epoch " + recoveredEpoch + "; expected 0 to " + Integer.MAX_VALUE);
         }
+        long birthMillis = in.readLong();
         long memoryLimitBytes = Math.max(0, in.readLong());
         List<ServerId> formerMembers = new ArrayList<>();
         for (int left = in.readCount(Long.BYTES); left > 0; left--) {
             formerMembers.add(new ServerId(in.readLong()));
         }
-        return new PeerReport(rejoining, recoveredEpoch, memoryLimitBytes, formerMembers);
+        return new PeerReport(rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, formerMembers);
     }
 }

@@ -120,6 +120,7 @@ public final class Leading implements Role {
     public Role enter() {
         outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         if (!settings.standalone()) {
+            context.standing().setLeading(true);
             outbox.emit(new Effect.AcceptLearners(true));
         }
         if (!settings.service().leaderServes()) {

@@ -239,6 +239,7 @@ public final class Looking implements Role {
 
     private void lookForLeader() {
         electionConfigs = context.membership().configurations();
+        context.standing().setLeading(false);
         switch (context.standing().right()) {
             case FULL -> election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
             case SUPPORT -> election.supportRecovery(context.members().recoveredEpoch(), clock.nowNanos());

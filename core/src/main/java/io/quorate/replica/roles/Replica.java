@@ -6,7 +6,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
@@ -140,17 +139,7 @@ public final class Replica {
                 pipeline.onRequest(connection, xid, request);
             case Event.SaslEvaluated evaluated -> pipeline.onSaslEvaluated(evaluated);
             case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
-            case Event.NotificationReceived(var from, var notification) -> {
-                recordTxnLimit(from, notification.maxTxnBytes());
-                onReport(from, notification.report());
-                if (adoptNewerConfig(notification)) {
-                    // Before the vote is counted, as the new configuration may add or remove this server as a voter.
-                    transitionTo(role.step(event));
-                }
-                if (!(role instanceof Looking looking && looking.isWithdrawn())) {
-                    context.election().onNotification(from, notification, clock.nowNanos());
-                }
-            }
+            case Event.NotificationReceived received -> onNotification(received);
             case Event.PeerLost(var peer) -> context.election().onPeerLost(peer, clock.nowNanos());
             case Event.OracleRead(boolean mayLeadAlone, long readAtNanos) ->
                 context.oracle().onRead(mayLeadAlone, readAtNanos);
@@ -166,19 +155,36 @@ public final class Replica {
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
             case Event.RestoreRequested(var tree) -> restore(tree);
-            case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> {
-                recordTxnLimit(info.server(), info.maxTxnBytes());
-                onReport(info.server(), info.report());
-            }
+            case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> onLearnerInfo(info);
             case Event.LinkEvent ignored -> {
                 // The role handles it.
             }
         }
     }
 
-    /// Runs before a vote is counted, as the report may show that this server must not vote.
-    private void onReport(ServerId server, PeerReport report) {
-        if (context.standing().onReport(server, report)) {
+    private void onNotification(Event.NotificationReceived event) {
+        ServerId from = event.from();
+        ElectionNotification notification = event.notification();
+        recordTxnLimit(from, notification.maxTxnBytes());
+        // Before the vote is counted, as the sender may know that this server must not vote.
+        if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
+            transitionTo(Looking.withoutVote(context, pipeline));
+        }
+        if (context.standing().isForeign(from, notification.report())) {
+            return;
+        }
+        if (adoptNewerConfig(notification)) {
+            // Also before, as the new configuration may add or remove this server as a voter.
+            transitionTo(role.step(event));
+        }
+        if (!(role instanceof Looking looking && looking.isWithdrawn())) {
+            context.election().onNotification(from, notification, clock.nowNanos());
+        }
+    }
+
+    private void onLearnerInfo(PeerMessage.LearnerInfo info) {
+        recordTxnLimit(info.server(), info.maxTxnBytes());
+        if (context.standing().onReport(info.server(), info.report())) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
     }

@@ -30,6 +30,7 @@ public final class Members {
 
     private final Map<ServerId, Long> memoryLimits;
     private long recoveredEpoch;
+    private long birthMillis;
     private Roster saved;
 
     Members(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
@@ -43,6 +44,7 @@ public final class Members {
         boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
         if (fitsHistory && guards.healsFromPeers()) {
             recoveredEpoch = saved.recoveredEpoch();
+            birthMillis = saved.birthMillis();
             former.addAll(saved.formerMembers());
         }
     }
@@ -84,16 +86,28 @@ public final class Members {
     /// Persists the roster if it has changed.
     void save() {
         former.removeIf(server -> membership.configurations().member(server) == null);
-        Roster roster = new Roster(recoveredEpoch, former, memoryLimits);
+        Roster roster = new Roster(recoveredEpoch, former, memoryLimits, birthMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
         }
     }
 
-    PeerReport report(boolean isRejoining) {
+    long birthMillis() {
+        return birthMillis;
+    }
+
+    void setBirthMillis(long millis) {
+        birthMillis = guards.healsFromPeers() ? millis : 0;
+    }
+
+    PeerReport report(boolean isRejoining, boolean showsBirth) {
         return new PeerReport(
-                isRejoining && guards.healsFromPeers(), recoveredEpoch, guards.memoryLimitBytes(), List.copyOf(former));
+                isRejoining && guards.healsFromPeers(),
+                recoveredEpoch,
+                showsBirth ? birthMillis : 0,
+                guards.memoryLimitBytes(),
+                List.copyOf(former));
     }
 
     /// The epoch with which the latest recovery began; 0 if none is known.

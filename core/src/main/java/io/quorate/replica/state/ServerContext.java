@@ -63,7 +63,7 @@ public final class ServerContext {
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         members = new Members(settings, recovered, membership, outbox);
         memory = new TreeMemory(settings, history, membership, members, clock);
-        standing = new Standing(settings, recovered, history, membership, members, election, outbox);
+        standing = new Standing(settings, recovered, history, membership, members, election, clock, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);

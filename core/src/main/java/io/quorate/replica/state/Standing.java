@@ -2,6 +2,7 @@ package io.quorate.replica.state;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
@@ -28,6 +29,7 @@ public final class Standing {
     private final History history;
     private final Membership membership;
     private final Members members;
+    private final Lineage lineage;
     private final Election election;
     private final Outbox outbox;
     private final boolean declaredNew;
@@ -43,6 +45,7 @@ public final class Standing {
             Membership membership,
             Members members,
             Election election,
+            ReplicaClock clock,
             Outbox outbox) {
         self = settings.self();
         this.history = history;
@@ -50,6 +53,7 @@ public final class Standing {
         this.members = members;
         this.election = election;
         this.outbox = outbox;
+        lineage = new Lineage(history, members, clock, outbox);
         declaredNew = recovered.declaredNew();
         reason = recovered.rejoin();
         right = Right.NONE;
@@ -69,6 +73,36 @@ public final class Standing {
         return report;
     }
 
+    /// Learns from another server's notification, and returns the same as {@link #onReport}.
+    ///
+    /// @param isBroadcasting whether this server has the history of its leader
+    public boolean onNotification(ServerId from, ElectionNotification notification, boolean isBroadcasting) {
+        if (membership.configurations().member(from) != null) {
+            lineage.onNotification(from, notification);
+            if (isBroadcasting && from.equals(election.leader())) {
+                lineage.adoptBirthOf(from);
+            }
+            if (reason == Rejoin.NONE && !declaredNew && lineage.mustYieldTo(notification)) {
+                begin(
+                        Rejoin.SUPERSEDED,
+                        "Server %s has an older history, which this server had lost when it began its own"
+                                .formatted(from));
+            }
+        }
+        return onReport(from, notification.report());
+    }
+
+    /// Whether the sender has another history than this server, so that its notification must be ignored.
+    public boolean isForeign(ServerId from, PeerReport theirs) {
+        return reason == Rejoin.NONE && lineage.isForeign(from, theirs);
+    }
+
+    /// This server begins to lead, or to look for a leader.
+    public void setLeading(boolean leading) {
+        lineage.setLeading(leading);
+        publish();
+    }
+
     /// Learns from another server's report.
     ///
     /// @return whether the right to vote has changed, so that the server must look for a leader again
@@ -78,10 +112,15 @@ public final class Standing {
         if (reason == Rejoin.NONE) {
             checkOwnHistory(from);
         }
-        // After the marker: a roster that does not fit the history of a voting server is ignored at the next start.
+        publish();
+        return right != before;
+    }
+
+    /// Call after the marker is saved: the next start ignores a roster that does not fit the history of a voting
+    /// server.
+    private void publish() {
         members.save();
         updateRight();
-        return right != before;
     }
 
     private void checkOwnHistory(ServerId from) {
@@ -117,7 +156,7 @@ public final class Standing {
         } else {
             right = isNewToHistory && !members.isFormer(self) ? Right.SUPPORT : Right.NONE;
         }
-        PeerReport current = members.report(right == Right.NONE);
+        PeerReport current = members.report(right == Right.NONE, right == Right.FULL && lineage.showsBirth());
         if (!current.equals(report)) {
             report = current;
             hasNews = true;
@@ -128,10 +167,12 @@ public final class Standing {
     /// A leader has admitted this server, which is about to write to its disk. Without the marker, a part of the
     /// leader's history would look like a whole one after a crash.
     public void onAdmitted() {
+        lineage.onAdmitted(reason != Rejoin.NONE);
         if (reason != Rejoin.NONE) {
             outbox.emit(new Effect.SaveRejoin(reason));
             reason = reason == Rejoin.DAMAGED ? Rejoin.EMPTY : reason;
         }
+        publish();
     }
 
     /// This server has a leader's history and epoch on disk.
@@ -143,8 +184,11 @@ public final class Standing {
         if (membership.configurations().voterIds().size() > 1) {
             members.addFormer(self);
         }
-        members.save();
-        updateRight();
+        ServerId leader = election.leader();
+        if (leader != null) {
+            lineage.adoptBirthOf(leader);
+        }
+        publish();
     }
 
     /// Sends a changed report to the other voters. Without an election they would not get it.

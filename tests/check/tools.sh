@@ -8,6 +8,8 @@ have() { command -v "$1" >/dev/null 2>&1; }
 missing_packages() {
   have shellcheck || echo shellcheck
   have ps || echo procps
+  have curl || echo curl
+  have openssl || echo openssl
   /usr/bin/python3 -c 'import kazoo' 2>/dev/null || echo python3 python3-kazoo
   have gcc && [ -f /usr/include/zookeeper/zookeeper.h ] || echo gcc libc6-dev libzookeeper-mt-dev
   [ -f /usr/include/openssl/ssl.h ] || echo libssl-dev

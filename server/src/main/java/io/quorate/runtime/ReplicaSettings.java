@@ -34,7 +34,7 @@ public final class ReplicaSettings {
                 config.znodes().cleaner(),
                 membership.settings(),
                 config.failover(),
-                GuardSettings.OFF,
+                new GuardSettings(config.storage().guards().healsFromPeers(), 0),
                 seed);
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.runtime;
 
 import io.quorate.admin.RecentEvents;
 import io.quorate.metrics.Measurements;
-import io.quorate.metrics.Metric;
 import io.quorate.replica.Audit;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
@@ -18,10 +17,8 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogScanner;
 import io.quorate.runtime.disk.MembershipFiles;
 import io.quorate.runtime.disk.SnapshotThread;
+import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.disk.StorageThread;
-import io.quorate.runtime.disk.StorageWork;
-import io.quorate.runtime.disk.TimedRecovery;
-import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.runtime.failover.GracefulStop;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotEndpoints;
@@ -45,16 +42,12 @@ import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
-import io.quorate.storage.directory.StorageSettings;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.clients.ClientListener;
-import io.quorate.tree.Tree;
-import io.quorate.tree.TtlForms;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,9 +73,11 @@ final class ServerAssembly {
 
     LiveServerStats assemble() {
         AuditLog audit = auditLog();
-        DataDirectory directory = openDirectory();
+        Startup startup = new Startup(config);
+        DataDirectory directory = startup.open();
+        shutdown.add(directory::close);
         Measurements measurements = new Measurements();
-        Recovered recovered = recover(directory, config.znodes().ttlForms(), measurements);
+        Recovered recovered = startup.recover(directory, measurements);
         Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
         RecentEvents recentEvents = new RecentEvents();
         LiveServerStats stats =
@@ -118,7 +113,8 @@ final class ServerAssembly {
                 audit,
                 recentEvents,
                 restorer::onRestored,
-                stats.leaderChanges()::onRefused);
+                stats.leaderChanges()::onRefused,
+                servers -> startup.cannotRejoin(directory, servers));
         EffectExecutor effects = new EffectExecutor(
                 clients,
                 clientPorts.binding(clients),
@@ -179,24 +175,6 @@ final class ServerAssembly {
         snapshots.purgeEvery(storage.purgeInterval(), storage.retainedSnapshots());
     }
 
-    private DataDirectory openDirectory() {
-        ServerConfig.Storage storage = config.storage();
-        ServerConfig.Directories directories = config.directories();
-        StorageSettings settings = new StorageSettings(
-                storage.preallocationBytes(),
-                storage.logSizeLimitBytes(),
-                storage.sync(),
-                storage.recentTxns(),
-                storage.maxRecordBytes(),
-                directories.mayCreate(),
-                storage.mayStartEmpty(),
-                storage.trustEmptySnapshot(),
-                storage.snapshotForm());
-        DataDirectory directory = DataDirectory.open(new RealDisk(), directories.data(), directories.log(), settings);
-        shutdown.add(directory::close);
-        return directory;
-    }
-
     private @Nullable MembershipFiles membershipFiles() {
         ServerConfig.Membership membership = config.membership();
         Path file = membership.rewritten();
@@ -207,23 +185,6 @@ final class ServerAssembly {
         files.syncDirectory();
         files.backUp();
         return files;
-    }
-
-    private static Recovered recover(DataDirectory directory, TtlForms forms, Measurements measurements) {
-        long began = System.nanoTime();
-        TimedRecovery recovery = new TimedRecovery(new TreeRecovery(forms));
-        Recovered recovered = StorageWork.recover(directory, recovery);
-        long tookNanos = System.nanoTime() - began;
-        recovery.report(measurements);
-        measurements.recordDuration(Metric.DBINITTIME, tookNanos);
-        Tree tree = recovered.tree();
-        LOG.info(
-                "Recovered {} znodes and {} sessions up to zxid {} in {} ms",
-                tree.znodeCount(),
-                tree.sessionCount(),
-                tree.zxid(),
-                TimeUnit.NANOSECONDS.toMillis(tookNanos));
-        return recovered;
     }
 
     private Replica replica(Recovered recovered, long startMillis) {

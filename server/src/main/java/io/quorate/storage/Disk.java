@@ -22,6 +22,11 @@ public interface Disk {
 
     long size(Path file) throws IOException;
 
+    /// A number that a file keeps, and that its copies usually do not have; 0 if the disk has no such numbers.
+    default long inode(Path file) throws IOException {
+        return 0;
+    }
+
     /// Reads from `offset` to the end.
     InputStream read(Path file, long offset) throws IOException;
 

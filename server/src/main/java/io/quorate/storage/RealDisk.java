@@ -68,6 +68,12 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public long inode(Path file) throws IOException {
+        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        return isUnix && Files.getAttribute(file, "unix:ino") instanceof Long inode ? inode : 0;
+    }
+
+    @Override
     public InputStream read(Path file, long offset) throws IOException {
         return Channels.newInputStream(
                 FileChannel.open(file, StandardOpenOption.READ).position(offset));

@@ -12,6 +12,10 @@ public final class StorageFailure extends RuntimeException {
     public enum Kind {
         LOG(1),
         UNUSABLE_DATA(1),
+        /// An intact record is longer than `jute.maxbuffer` allows.
+        OVERSIZED_RECORD(1),
+        /// The disk cannot return the content of a file.
+        READ_ERROR(3),
         DIRECTORY(3),
         SNAPSHOT(10),
         TRUNCATION(13);
@@ -37,6 +41,11 @@ public final class StorageFailure extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /// Whether files have lost their content, so that only another copy helps.
+    public boolean isDamage() {
+        return kind == Kind.UNUSABLE_DATA || kind == Kind.READ_ERROR;
     }
 
     public int exitCode() {

@@ -65,7 +65,7 @@ final class ChapterWriter implements AutoCloseable {
         try {
             var unused = files.load(loader);
         } catch (StorageFailure e) {
-            if (e.kind() != StorageFailure.Kind.UNUSABLE_DATA) {
+            if (e.kind() != StorageFailure.Kind.UNUSABLE_DATA && e.kind() != StorageFailure.Kind.OVERSIZED_RECORD) {
                 throw e;
             }
             throw new CommandException(String.valueOf(e.getMessage()));

@@ -3,6 +3,7 @@ package io.quorate.runtime;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.monitoring.HeapTrimmer;
 import io.quorate.storage.StorageFailure;
 import java.util.List;
@@ -52,8 +53,8 @@ public final class ServerMain {
             return ExitCode.INVALID_INVOCATION.number();
         } catch (StorageFailure e) {
             LOG.error("Unable to access datadir, exiting abnormally: {}", e.getMessage(), e.getCause());
-            if (config != null && e.kind() == StorageFailure.Kind.UNUSABLE_DATA) {
-                advise(config);
+            if (config != null && e.isDamage()) {
+                LOG.error("{}", new Startup(config).advice());
             }
             System.err.println("Unable to access datadir, exiting abnormally");
             return e.exitCode();
@@ -64,19 +65,6 @@ public final class ServerMain {
         } catch (RuntimeException | Error e) { // threads that were started must not keep the process alive
             LOG.error("Unexpected exception, exiting abnormally", e);
             return ExitCode.UNEXPECTED.number();
-        }
-    }
-
-    /// Only for members of an ensemble: a standalone server has no peers to copy from.
-    private static void advise(ServerConfig config) {
-        ServerConfig.Directories directories = config.directories();
-        if (!config.membership().standalone()) {
-            LOG.error(
-                    "While the other servers serve clients, version-2 can be moved out of {} and this server started"
-                            + " again: it then gets everything from its peers",
-                    directories.data().equals(directories.log())
-                            ? directories.data()
-                            : directories.data() + " and of " + directories.log());
         }
     }
 

@@ -375,7 +375,40 @@ public record ServerConfig(
             int maxTxnBytes,
             int flushWarningMillis,
             int retainedSnapshots,
-            Duration purgeInterval) {
+            Duration purgeInterval,
+            DiskGuards guards) {
+        /// The constructor of release 0.2.0, with the default guards.
+        public Storage(
+                SnapshotLimits snapshotLimits,
+                SnapshotForm snapshotForm,
+                long preallocationBytes,
+                long logSizeLimitBytes,
+                boolean sync,
+                boolean mayStartEmpty,
+                boolean trustEmptySnapshot,
+                int recentTxns,
+                int maxRecordBytes,
+                int maxTxnBytes,
+                int flushWarningMillis,
+                int retainedSnapshots,
+                Duration purgeInterval) {
+            this(
+                    snapshotLimits,
+                    snapshotForm,
+                    preallocationBytes,
+                    logSizeLimitBytes,
+                    sync,
+                    mayStartEmpty,
+                    trustEmptySnapshot,
+                    recentTxns,
+                    maxRecordBytes,
+                    maxTxnBytes,
+                    flushWarningMillis,
+                    retainedSnapshots,
+                    purgeInterval,
+                    DiskGuards.DEFAULT);
+        }
+
         /// The constructor of release 0.1.0, in which `snapshotForm` had another type.
         public Storage(
                 SnapshotLimits snapshotLimits,

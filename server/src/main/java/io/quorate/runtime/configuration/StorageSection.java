@@ -61,7 +61,8 @@ final class StorageSection {
                 maxTxnBytes(),
                 values.propertyNonNegative("fsync.warningthresholdms", 1000, "milliseconds, a whole number"),
                 Math.max(MIN_RETAINED_SNAPSHOTS, retained),
-                purgeInterval());
+                purgeInterval(),
+                DiskGuards.read(values));
     }
 
     private SnapshotLimits snapshotLimits() throws InvalidConfigException {

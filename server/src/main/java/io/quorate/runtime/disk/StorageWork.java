@@ -6,9 +6,13 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Roster;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.MissingZxidException;
 import io.quorate.storage.directory.RecoveredState;
+import io.quorate.storage.directory.RejoinMarker;
+import io.quorate.storage.directory.StoredRoster;
 import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -65,19 +69,40 @@ public final class StorageWork {
     ///
     /// @throws io.quorate.storage.StorageFailure if the files do not hold a valid state
     public static Recovered recover(DataDirectory directory) {
-        return recover(directory, new TreeRecovery(TtlForms.MARKED));
+        return recover(directory, false);
     }
 
-    public static Recovered recover(DataDirectory directory, TreeLoader<Tree> loader) {
-        RecoveredState<Tree> loaded = directory.load(loader);
+    /// @param mayHeal whether the other servers are a quorum, from which this one may get its history. If so, damage
+    ///     is reported as {@link Rejoin#DAMAGED} instead of thrown
+    public static Recovered recover(DataDirectory directory, boolean mayHeal) {
+        return recover(directory, new TreeRecovery(TtlForms.MARKED), mayHeal);
+    }
+
+    static Recovered recover(DataDirectory directory, TreeLoader<Tree> loader, boolean mayHeal) {
+        RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
+        StoredRoster roster = directory.roster();
         return new Recovered(
                 loaded.state(),
                 loaded.recent(),
                 directory.epochs().accepted(),
                 directory.epochs().current(),
-                loaded.mayVote(),
+                rejoinOf(directory, loaded),
+                directory.wasDeclaredNew(),
                 new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
-                directory.peerTxnLimits().read());
+                directory.peerTxnLimits().read(),
+                new Roster(
+                        roster.recoveredEpoch(), roster.formerMembers(), roster.memoryLimits(), roster.birthMillis()));
+    }
+
+    private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {
+        if (directory.damage() != null) {
+            return Rejoin.DAMAGED;
+        }
+        return switch (directory.rejoinMarker()) {
+            case NONE -> loaded.mayVote() ? Rejoin.NONE : Rejoin.EMPTY;
+            case EMPTY -> Rejoin.EMPTY;
+            case SUPERSEDED -> Rejoin.SUPERSEDED;
+        };
     }
 
     /// Executes the commands in order, and reports each result as soon as it is durable.
@@ -122,8 +147,10 @@ public final class StorageWork {
                         .save(configurations);
             case Effect.SavePeerTxnLimits(var bytes) ->
                 directory.peerTxnLimits().write(bytes);
-            case Effect.SaveRoster ignored -> {}
-            case Effect.SaveRejoin ignored -> {}
+            case Effect.SaveRoster(Roster roster) ->
+                directory.saveRoster(new StoredRoster(
+                        roster.recoveredEpoch(), roster.formerMembers(), roster.memoryLimits(), roster.birthMillis()));
+            case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);
@@ -138,6 +165,15 @@ public final class StorageWork {
                 directory.log().roll();
                 snapshots.accept(tree);
             }
+        }
+    }
+
+    private void save(Rejoin rejoin) {
+        switch (rejoin) {
+            case NONE -> directory.saveRejoin(RejoinMarker.NONE);
+            case EMPTY -> directory.saveRejoin(RejoinMarker.EMPTY);
+            case SUPERSEDED -> directory.saveRejoin(RejoinMarker.SUPERSEDED);
+            case DAMAGED -> directory.setAside();
         }
     }
 

@@ -53,6 +53,10 @@ public final class FatalErrorHandler {
 
     private static void logFailure(String threadName, int code, Throwable cause) {
         switch (cause) {
+            // The message has all that is known, and a stack trace would hide what to do.
+            case StorageFailure failure
+            when failure.getCause() == null ->
+                LOG.error("Storage failure, exiting with code {}: {}", code, cause.getMessage());
             case StorageFailure ignored ->
                 LOG.error("Storage failure, exiting with code {}: {}", code, cause.getMessage(), cause);
             case Invariant.ViolationException ignored ->

@@ -5,13 +5,16 @@ import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;
 import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.audit.AuditLog;
 import io.quorate.transport.LogRateLimit;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,16 +39,20 @@ public final class ReplicaLogger {
     private final RecentEvents recentEvents;
     private final Consumer<Effect.Restored> onRestored;
     private final Consumer<String> onHandOverRefused;
+    private final Function<List<ServerId>, RuntimeException> cannotRejoin;
     private @Nullable ServerState state;
 
     /// @param audit null if the audit log is disabled
+    /// @param cannotRejoin makes the failure that ends the server, given the voters without data
     public ReplicaLogger(
             LongSupplier nanoClock,
             Measurements measurements,
             @Nullable AuditLog audit,
             RecentEvents recentEvents,
             Consumer<Effect.Restored> onRestored,
-            Consumer<String> onHandOverRefused) {
+            Consumer<String> onHandOverRefused,
+            Function<List<ServerId>, RuntimeException> cannotRejoin) {
+        this.cannotRejoin = cannotRejoin;
         this.recentEvents = recentEvents;
         this.onRestored = onRestored;
         this.onHandOverRefused = onHandOverRefused;
@@ -122,8 +129,7 @@ public final class ReplicaLogger {
                 LOG.info("No handover of the leadership: {}", reason);
                 onHandOverRefused.accept(reason);
             }
-            case Effect.CannotRejoin(var servers) ->
-                LOG.error("The servers {} have lost their data, and the others are no quorum", servers);
+            case Effect.CannotRejoin(var servers) -> throw cannotRejoin.apply(servers);
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);

@@ -1,11 +1,11 @@
 package io.quorate.storage.directory;
 
+import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
-import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.TxnLog;
 import io.quorate.storage.snapshot.SnapshotExport;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -13,8 +13,9 @@ import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,6 @@ public final class DataDirectory implements Closeable {
 
     private static final String VERSION_DIRECTORY = "version-2";
     public static final String LOCK = "quorate.lock";
-    private static final String INITIALIZE = "initialize";
 
     /// Prefix of a file that is still being written. ZooKeeper ignores such files.
     public static final String UNFINISHED_PREFIX = "unfinished-";
@@ -38,13 +38,15 @@ public final class DataDirectory implements Closeable {
     private final Path snapshotDirectory;
     private final Path logDirectory;
 
-    /// The operator may put the `initialize` file into either directory.
-    private final List<Path> initializeMarkers;
-
+    private final InitializeFiles initializeFiles;
     private final StorageSettings settings;
     private final TxnLog log;
     private final EpochFiles epochs;
-    private final List<Closeable> locks = new ArrayList<>();
+    private final StartTimes startTimes;
+    private final PeerTxnLimitsFile peerTxnLimits;
+    private final RejoinFiles rejoinFiles;
+    private final HistoryEnd historyEnd;
+    private final DirectoryLocks locks;
 
     /// Held while files are renamed or deleted. Appending to the log does not need it.
     private final Object renameLock = new Object();
@@ -52,14 +54,30 @@ public final class DataDirectory implements Closeable {
     /// How often the history has been truncated or replaced. Guarded by `renameLock`.
     private int historyRewrites;
 
+    /// Damage in the snapshot of an interrupted installation. {@link #load} reports it.
+    private @Nullable StorageFailure damagedInstallation;
+
+    /// Not null while unusable files are in place.
+    private volatile @Nullable Damage damage;
+
+    private boolean declaredNew;
+
+    /// @param firstSnapshot writes the empty state, from which a leader's DIFF starts
+    private record Damage(String problem, TxnLog.Precondition firstSnapshot) {}
+
     private DataDirectory(Disk disk, Path dataDir, Path logDir, StorageSettings settings) {
         this.disk = disk;
         this.snapshotDirectory = dataDir.resolve(VERSION_DIRECTORY);
         this.logDirectory = logDir.resolve(VERSION_DIRECTORY);
-        this.initializeMarkers = List.of(dataDir.resolve(INITIALIZE), logDir.resolve(INITIALIZE));
+        this.initializeFiles = new InitializeFiles(disk, List.of(dataDir, logDir));
         this.settings = settings;
-        this.log = new TxnLog(disk, logDirectory, settings);
+        this.log = new TxnLog(disk, logDirectory, settings, () -> historyEnd().advance(true));
         this.epochs = new EpochFiles(disk, snapshotDirectory);
+        this.startTimes = new StartTimes(disk, snapshotDirectory);
+        this.peerTxnLimits = new PeerTxnLimitsFile(disk, snapshotDirectory);
+        this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
+        this.historyEnd = new HistoryEnd(disk, snapshotDirectory, log::durable);
+        this.locks = new DirectoryLocks(disk, settings.autocreateDirectories());
     }
 
     /// Locks both directories for this process and completes any operation that a crash interrupted.
@@ -70,56 +88,32 @@ public final class DataDirectory implements Closeable {
         Path log = logDir.toAbsolutePath().normalize();
         DataDirectory opened = new DataDirectory(disk, data, log, settings);
         try {
-            opened.prepare(opened.snapshotDirectory);
-            if (!log.equals(data)) {
-                opened.prepare(opened.logDirectory);
-                opened.checkSeparation();
-            }
+            opened.locks.acquire(opened.snapshotDirectory, opened.logDirectory);
             opened.finishInterrupted();
             return opened;
         } catch (IOException | RuntimeException failure) {
-            opened.unlock();
+            opened.locks.release();
             throw failure instanceof RuntimeException known
                     ? known
                     : new StorageFailure(Kind.DIRECTORY, "cannot use " + data + " and " + log, failure);
         }
     }
 
-    private void prepare(Path directory) throws IOException {
-        if (!disk.exists(directory)) {
-            if (!settings.autocreateDirectories()) {
-                throw new StorageFailure(
-                        Kind.DIRECTORY, directory + " does not exist, and zookeeper.datadir.autocreate is false");
-            }
-            disk.createDirectories(directory);
-        }
-        Closeable lock = disk.lock(directory.resolve(LOCK));
-        if (lock == null) {
-            throw new StorageFailure(
-                    Kind.DIRECTORY, directory + " is in use by another server, which holds the lock " + LOCK);
-        }
-        locks.add(lock);
-    }
-
-    private void checkSeparation() throws IOException {
-        rejectMisplacedFiles(logDirectory, SnapshotFile.PREFIX, "snapshots", snapshotDirectory);
-        rejectMisplacedFiles(snapshotDirectory, LogFile.PREFIX, "log files", logDirectory);
-    }
-
-    private void rejectMisplacedFiles(Path directory, String prefix, String description, Path expectedDirectory)
-            throws IOException {
-        for (String name : disk.list(directory)) {
-            if (name.startsWith(prefix)) {
-                throw new StorageFailure(
-                        Kind.DIRECTORY,
-                        "found " + directory.resolve(name) + ", expected all " + description + " in "
-                                + expectedDirectory + "; check dataDir and dataLogDir");
-            }
-        }
-    }
-
     private void finishInterrupted() throws IOException {
-        SnapshotInstallation.finish(this);
+        OptionalInt settingAside = rejoinFiles.loadMarker();
+        if (settingAside.isPresent()) {
+            // The marker may not be durable yet.
+            disk.syncDirectory(snapshotDirectory);
+            finish(new SetAside(this, settingAside.getAsInt()));
+        }
+        try {
+            SnapshotInstallation.finish(this);
+        } catch (StorageFailure failure) {
+            if (!failure.isDamage()) {
+                throw failure;
+            }
+            damagedInstallation = failure;
+        }
         for (String name : disk.list(snapshotDirectory)) {
             if (name.startsWith(UNFINISHED_PREFIX)) {
                 disk.delete(snapshotDirectory.resolve(name));
@@ -131,47 +125,142 @@ public final class DataDirectory implements Closeable {
     ///
     /// @throws StorageFailure if the data is damaged or incomplete, or the log has a gap
     public <T extends SnapshotSource> RecoveredState<T> load(TreeLoader<T> loader) {
+        if (damagedInstallation != null) {
+            throw damagedInstallation;
+        }
         log.stop();
         synchronized (renameLock) {
             try {
-                boolean declaredNew = false;
-                for (Path marker : initializeMarkers) {
-                    declaredNew |= disk.exists(marker);
-                }
-                Recovery<T> recovery = new Recovery<>(this, loader);
-                RecoveredState<T> loaded = recovery.load(declaredNew);
-                epochs.load(loaded.lastLogged());
-                for (Path marker : initializeMarkers) {
-                    if (disk.exists(marker)) {
-                        disk.delete(marker);
-                    }
-                }
-                log.continueAfter(Zxid.max(loaded.lastLogged(), Zxid.ZERO));
-                if (!loaded.mayVote()) {
-                    // At the next start, a log without a snapshot would look like a damaged directory.
-                    log.require(() -> recovery.writeFirstSnapshot(loaded.state()));
-                }
-                return loaded;
+                return recover(new Recovery<>(this, loader));
             } catch (StorageFailure failure) {
-                throw withOversizeDiagnosis(failure);
+                throw Diagnosis.ofLoad(this, failure);
             } catch (IOException failure) {
-                throw new StorageFailure(Kind.DIRECTORY, "cannot read " + snapshotDirectory, failure);
+                throw Diagnosis.ofLoad(this, failure);
             }
         }
     }
 
-    /// A record above this server's size limit looks like damage. If there is one, reports it instead.
-    private StorageFailure withOversizeDiagnosis(StorageFailure failure) {
-        try {
-            OversizedRecord oversized = failure.kind() == Kind.UNUSABLE_DATA
-                    ? OversizedRecord.in(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes())
-                    : null;
-            return oversized == null
-                    ? failure
-                    : new StorageFailure(Kind.UNUSABLE_DATA, oversized.description() + ": " + oversized.remedy());
-        } catch (IOException ignored) {
-            return failure;
+    private <T extends SnapshotSource> RecoveredState<T> recover(Recovery<T> recovery) throws IOException {
+        boolean initialized = initializeFiles.exist();
+        if (initialized) {
+            historyEnd.clear();
         }
+        RecoveredState<T> loaded = recovery.load(initialized, historyEnd.read());
+        epochs.load(loaded.lastLogged());
+        if (initialized && loaded.lastLogged().equals(Zxid.ZERO)) {
+            rejoinFiles.saveMarker(RejoinMarker.NONE);
+        }
+        declaredNew = initialized && rejoinMarker() == RejoinMarker.NONE;
+        initializeFiles.delete();
+        continueAfter(Zxid.max(loaded.lastLogged(), Zxid.ZERO));
+        if (!loaded.mayVote()) {
+            // At the next start, a log without a snapshot would look like a damaged directory.
+            log.require(() -> recovery.writeFirstSnapshot(loaded.state()));
+        }
+        return loaded;
+    }
+
+    private void continueAfter(Zxid zxid) {
+        log.continueAfter(zxid);
+        historyEnd.resume();
+    }
+
+    /// Like {@link #load}, for a server that can get its history from the others. It also notices a log that has
+    /// lost its end. After damage it returns an empty state, and {@link #damage} says why. Then the history must
+    /// not be changed before {@link #setAside}.
+    ///
+    /// @throws StorageFailure if the files cannot be used for another reason than damage
+    public <T extends SnapshotSource> RecoveredState<T> loadToleratingDamage(TreeLoader<T> loader) {
+        if (settings.forceSync()) {
+            historyEnd.enable();
+        }
+        try {
+            return load(loader);
+        } catch (StorageFailure failure) {
+            if (!failure.isDamage()) {
+                throw failure;
+            }
+            T empty = loader.empty();
+            damage = new Damage(
+                    String.valueOf(failure.getMessage()), () -> new Recovery<>(this, loader).writeFirstSnapshot(empty));
+            try {
+                epochs.loadWithoutHistory();
+            } catch (IOException other) {
+                throw Diagnosis.ofLoad(this, other);
+            }
+            return new RecoveredState<>(empty, List.of(), Zxid.UNKNOWN, false, 0, 0);
+        }
+    }
+
+    /// Why the files in place are unusable; null if they are not. Any thread may ask.
+    public @Nullable String damage() {
+        Damage known = damage;
+        return known == null ? null : known.problem();
+    }
+
+    private void checkNotDamaged() {
+        Invariant.check(damage == null, "the damaged files in %s have not been set aside", snapshotDirectory);
+    }
+
+    /// Takes the damaged history out of use, durably; see {@link SetAside}. Afterwards the directory is empty, has the
+    /// marker {@link RejoinMarker#EMPTY}, and accepts a leader's txns or snapshot. The marker is written first, and
+    /// the next start completes what a crash interrupts.
+    public void setAside() {
+        Damage known = Invariant.requireNonNull(damage, "%s has no damaged files", snapshotDirectory);
+        long promised = epochs.accepted();
+        synchronized (renameLock) {
+            try {
+                historyRewrites++;
+                // It would declare the emptied directory new.
+                initializeFiles.delete();
+                SetAside files = SetAside.next(this);
+                rejoinFiles.markSettingAside(files.number());
+                finish(files);
+                epochs.load(Zxid.UNKNOWN);
+            } catch (IOException failure) {
+                throw new StorageFailure(Kind.DIRECTORY, "cannot set aside the files in " + directories(), failure);
+            }
+            epochs.save(Math.max(promised, epochs.accepted()), epochs.current());
+            continueAfter(Zxid.ZERO);
+            log.require(known.firstSnapshot());
+            damagedInstallation = null;
+            damage = null;
+        }
+    }
+
+    private void finish(SetAside files) throws IOException {
+        historyEnd.clear();
+        files.addHistory();
+        rejoinFiles.saveMarker(RejoinMarker.EMPTY);
+        LOG.warn("Set the damaged history aside as {}* in {}", files.prefix(), directories());
+    }
+
+    /// Whether the last {@link #load} has found and honored the file `initialize`.
+    public boolean wasDeclaredNew() {
+        return declaredNew;
+    }
+
+    /// Any thread may ask.
+    public RejoinMarker rejoinMarker() {
+        return rejoinFiles.marker();
+    }
+
+    /// Returns once the marker, or its removal, is durable.
+    public void saveRejoin(RejoinMarker marker) {
+        checkNotDamaged();
+        rejoinFiles.saveMarker(marker);
+        if (marker == RejoinMarker.NONE) {
+            SetAside.deleteAllBut(this, SetAside.RETAINED);
+        }
+    }
+
+    public StoredRoster roster() {
+        return rejoinFiles.readRoster();
+    }
+
+    /// Returns once the roster is durable.
+    public void saveRoster(StoredRoster roster) {
+        rejoinFiles.saveRoster(roster);
     }
 
     public TxnLog log() {
@@ -184,7 +273,7 @@ public final class DataDirectory implements Closeable {
 
     /// The largest txn that each server of the ensemble can read.
     public PeerTxnLimitsFile peerTxnLimits() {
-        return new PeerTxnLimitsFile(disk, snapshotDirectory);
+        return peerTxnLimits;
     }
 
     /// Records this start on disk, durably, and returns its time, which is later than that of all earlier starts.
@@ -192,7 +281,7 @@ public final class DataDirectory implements Closeable {
     /// @param wallMillis the current wall-clock time
     /// @return milliseconds since 1970; may be ahead of the clock
     public long recordStart(long wallMillis) {
-        return new StartTimes(disk, snapshotDirectory).recordStart(wallMillis);
+        return startTimes.recordStart(wallMillis);
     }
 
     /// Writes a snapshot of a fully committed state, durably. Runs on the snapshot thread.
@@ -251,9 +340,10 @@ public final class DataDirectory implements Closeable {
         return new SnapshotExport(String.valueOf(path.getFileName()), disk.size(path), disk.read(path, 0));
     }
 
-    /// Replaces all snapshots and logs with a snapshot of `source`, durably.
+    /// Replaces all snapshots and logs with a snapshot of `source`, durably. The files of a superseded history are
+    /// kept, as by {@link #replaceState}.
     public void installSnapshot(SnapshotSource source) {
-        install(source, false);
+        install(source, rejoinMarker() == RejoinMarker.SUPERSEDED);
     }
 
     /// Like {@link #installSnapshot}, but renames the old files instead of deleting them; see
@@ -263,17 +353,18 @@ public final class DataDirectory implements Closeable {
     }
 
     private void install(SnapshotSource source, boolean keepsOld) {
+        checkNotDamaged();
         log.stop();
         try {
             SnapshotInstallation.prepare(this, source, keepsOld);
             synchronized (renameLock) {
                 historyRewrites++;
                 SnapshotInstallation.finish(this);
+                continueAfter(source.zxid());
             }
         } catch (IOException failure) {
             throw new StorageFailure(Kind.SNAPSHOT, "cannot install the snapshot at " + source.zxid(), failure);
         }
-        log.continueAfter(source.zxid());
     }
 
     /// Removes all txns after `zxid`, durably. The caller must call {@link #load} next.
@@ -281,6 +372,7 @@ public final class DataDirectory implements Closeable {
     /// @throws MissingZxidException if `zxid` is not in the history; nothing has changed, and the log remains
     ///     usable
     public void truncate(Zxid zxid) throws MissingZxidException {
+        checkNotDamaged();
         log.stop();
         synchronized (renameLock) {
             try {
@@ -292,12 +384,13 @@ public final class DataDirectory implements Closeable {
                     throw missing;
                 }
                 historyRewrites++;
+                historyEnd.clear();
                 truncation.execute();
+                continueAfter(zxid);
             } catch (IOException failure) {
                 throw new StorageFailure(Kind.TRUNCATION, "cannot truncate the log to " + zxid, failure);
             }
         }
-        log.continueAfter(zxid);
     }
 
     /// Deletes the files that the newest `retainCount` readable snapshots make obsolete, but keeps some older
@@ -305,6 +398,9 @@ public final class DataDirectory implements Closeable {
     ///
     /// @throws StorageFailure if the purge fails; the log is not affected
     public void purge(int retainCount) {
+        if (damage != null) {
+            return;
+        }
         try {
             Purge purge = new Purge(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes(), retainCount)
                     .keepingHistory();
@@ -332,21 +428,12 @@ public final class DataDirectory implements Closeable {
         try {
             if (!log.hasFailed()) {
                 log.stop();
+                historyEnd.advance(true);
             }
         } finally {
-            unlock();
+            historyEnd.suspend();
+            locks.release();
         }
-    }
-
-    private void unlock() {
-        for (Closeable lock : locks) {
-            try {
-                lock.close();
-            } catch (IOException failure) {
-                LOG.warn("Cannot release the lock on a data directory", failure);
-            }
-        }
-        locks.clear();
     }
 
     Disk disk() {
@@ -359,6 +446,15 @@ public final class DataDirectory implements Closeable {
 
     Path logDirectory() {
         return logDirectory;
+    }
+
+    /// Both directories, or the one if they are the same.
+    List<Path> directories() {
+        return List.of(snapshotDirectory, logDirectory).stream().distinct().toList();
+    }
+
+    HistoryEnd historyEnd() {
+        return historyEnd;
     }
 
     StorageSettings settings() {

@@ -7,6 +7,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,6 +111,31 @@ public final class EpochFiles {
         currentFile.deleteUnfinished();
         accepted = foundAccepted;
         current = foundCurrent;
+    }
+
+    /// For a damaged directory: adopts the accepted epoch if it is readable, and no history. Writes nothing.
+    void loadWithoutHistory() throws IOException {
+        accepted = readableAccepted().orElse(0);
+        current = 0;
+    }
+
+    /// Empty if `acceptedEpoch` is missing or damaged.
+    OptionalLong readableAccepted() throws IOException {
+        try {
+            return acceptedFile.read();
+        } catch (StorageFailure damaged) {
+            return OptionalLong.empty();
+        } catch (IOException failure) {
+            if (!Diagnosis.isReadError(failure)) {
+                throw failure;
+            }
+            return OptionalLong.empty();
+        }
+    }
+
+    /// `acceptedEpoch` comes first, as it must never be below `currentEpoch` on disk.
+    List<SmallFile> files() {
+        return List.of(acceptedFile, currentFile);
     }
 
     /// The highest epoch in the epoch files of `directory`; 0 if there are none.

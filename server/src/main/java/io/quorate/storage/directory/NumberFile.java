@@ -10,12 +10,13 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /// A file that holds one non-negative decimal number.
 ///
 /// A second line, which ZooKeeper ignores, holds a checksum of the file name and the number. ZooKeeper writes
 /// no second line, so a file without one is accepted.
-public final class NumberFile {
+public final class NumberFile implements SmallFile {
     /// ZooKeeper's suffix for a file that is being written.
     private static final String UNFINISHED_SUFFIX = ".tmp";
 
@@ -25,6 +26,9 @@ public final class NumberFile {
     private final Path directory;
     private final String name;
     private final Path path;
+
+    /// What was last read or written; -1 if nothing was.
+    private volatile long known = -1;
 
     public NumberFile(Disk disk, Path directory, String name) {
         this.disk = disk;
@@ -37,6 +41,12 @@ public final class NumberFile {
     ///
     /// @throws StorageFailure if the content is not a number, or the checksum is wrong
     public OptionalLong read() throws IOException {
+        OptionalLong number = readFromDisk();
+        known = number.orElse(-1);
+        return number;
+    }
+
+    private OptionalLong readFromDisk() throws IOException {
         if (!disk.exists(path)) {
             return OptionalLong.empty();
         }
@@ -70,6 +80,35 @@ public final class NumberFile {
         }
         disk.rename(unfinished, path);
         disk.syncDirectory(directory);
+        known = number;
+    }
+
+    @Override
+    public @Nullable String problem() {
+        long expected = known;
+        try {
+            if (expected < 0) {
+                return null;
+            }
+            OptionalLong found = readFromDisk();
+            if (found.isEmpty()) {
+                return path + " is missing";
+            }
+            return found.getAsLong() == expected
+                    ? null
+                    : path + " contains " + found.getAsLong() + ", expected " + expected;
+        } catch (StorageFailure damaged) {
+            return damaged.getMessage();
+        } catch (IOException failure) {
+            return Diagnosis.isReadError(failure)
+                    ? Diagnosis.ofRead(path, failure).getMessage()
+                    : null;
+        }
+    }
+
+    @Override
+    public void rewrite() throws IOException {
+        write(known);
     }
 
     /// Deletes the temporary file of an interrupted {@link #write}. ZooKeeper would use an epoch in that file,

@@ -38,6 +38,7 @@ final class Recovery<T extends SnapshotSource> {
     private final Path logDirectory;
     private final StorageSettings settings;
     private final TreeLoader<T> loader;
+    private final boolean isRejoining;
 
     Recovery(DataDirectory data, TreeLoader<T> loader) {
         this.disk = data.disk();
@@ -45,11 +46,29 @@ final class Recovery<T extends SnapshotSource> {
         this.logDirectory = data.logDirectory();
         this.settings = data.settings();
         this.loader = loader;
+        this.isRejoining = data.rejoinMarker() != RejoinMarker.NONE;
     }
 
     /// @param declaredNew whether the operator has declared that an empty directory starts a new ensemble
-    RecoveredState<T> load(boolean declaredNew) throws IOException {
-        new LogRepair(disk, logDirectory, settings).repair();
+    /// @param knownEnd the history must reach this zxid; see {@link HistoryEnd}
+    RecoveredState<T> load(boolean declaredNew, Zxid knownEnd) throws IOException {
+        new LogRepair(disk, logDirectory, settings).repair(knownEnd);
+        RecoveredState<T> loaded = loadRepaired(declaredNew, knownEnd);
+        checkReaches(loaded.lastLogged(), knownEnd);
+        return loaded;
+    }
+
+    private void checkReaches(Zxid last, Zxid knownEnd) {
+        if (knownEnd.isAfter(Zxid.max(last, Zxid.ZERO))) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    "the log in " + logDirectory + " ends at " + last + ", but had reached " + knownEnd
+                            + ": its newest txns are missing (if you have removed them on purpose, create the file "
+                            + snapshotDirectory.resolveSibling("initialize") + ")");
+        }
+    }
+
+    private RecoveredState<T> loadRepaired(boolean declaredNew, Zxid knownEnd) throws IOException {
         List<LogFile> logs = LogFile.in(disk, logDirectory);
         // An earlier process may have created files without syncing the directory.
         disk.syncDirectory(logDirectory);
@@ -77,7 +96,7 @@ final class Recovery<T extends SnapshotSource> {
                     "none of the snapshots in " + snapshotDirectory + " can be read; the newest is "
                             + problems.getFirst());
         }
-        return logs.isEmpty() ? startEmpty(declaredNew) : replayWithoutSnapshot(logs);
+        return logs.isEmpty() ? startEmpty(declaredNew, knownEnd) : replayWithoutSnapshot(logs);
     }
 
     private List<SnapshotFile> finishedSnapshots() throws IOException {
@@ -118,12 +137,14 @@ final class Recovery<T extends SnapshotSource> {
     }
 
     /// Handles a directory with neither a snapshot nor a log.
-    private RecoveredState<T> startEmpty(boolean declaredNew) throws IOException {
+    private RecoveredState<T> startEmpty(boolean declaredNew, Zxid knownEnd) throws IOException {
         T state = loader.empty();
-        if (declaredNew || settings.autocreateDatabase()) {
+        boolean mayVote = declaredNew || (settings.autocreateDatabase() && !isRejoining);
+        if (mayVote && !isRejoining) {
             checkNoDataLoss();
         }
-        if (!declaredNew && !settings.autocreateDatabase()) {
+        checkReaches(Zxid.ZERO, knownEnd);
+        if (!mayVote) {
             LOG.warn(
                     "{} is empty and was not declared new: this server votes only after a leader has synchronized it",
                     snapshotDirectory);

@@ -91,6 +91,7 @@ public final class SnapshotInstallation {
         Disk disk = data.disk();
         Zxid zxid = installing.zxid();
         checkReadable(data, installing);
+        data.historyEnd().clear();
         // A process that was killed in step 1 may have renamed the file without syncing the directory.
         disk.syncDirectory(data.snapshotDirectory());
         for (LogFile file : LogFile.in(disk, data.logDirectory())) {
@@ -117,12 +118,15 @@ public final class SnapshotInstallation {
         }
     }
 
-    private static void checkReadable(DataDirectory data, SnapshotFile installing) throws IOException {
+    private static void checkReadable(DataDirectory data, SnapshotFile installing) {
         try {
             installing.verify(data.disk(), data.settings().maxRecordBytes());
         } catch (MalformedException malformed) {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA, "the snapshot " + installing + " is damaged: " + malformed.getMessage());
+        } catch (IOException failure) {
+            // The decompressors report damage in this way, too.
+            throw Diagnosis.ofRead(installing.path(), failure);
         }
     }
 }

@@ -52,7 +52,16 @@ public final class StartTimes {
             return file.read();
         } catch (StorageFailure damaged) {
             LOG.warn("{}; using the system clock instead", damaged.getMessage());
-            return OptionalLong.empty();
+        } catch (IOException failure) {
+            if (!Diagnosis.isReadError(failure)) {
+                throw failure;
+            }
+            LOG.warn("Cannot read {}: {}; using the system clock instead", file, failure.getMessage());
         }
+        return OptionalLong.empty();
+    }
+
+    SmallFile file() {
+        return file;
     }
 }

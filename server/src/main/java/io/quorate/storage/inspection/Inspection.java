@@ -8,8 +8,11 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
+import io.quorate.storage.directory.HistoryEnd;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.PeerTxnLimitsFile;
+import io.quorate.storage.directory.RejoinFiles;
+import io.quorate.storage.directory.SetAside;
 import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.directory.StartTimes;
 import io.quorate.storage.log.LogFile;
@@ -152,11 +155,15 @@ public final class Inspection {
                 || name.startsWith(DataDirectory.UNFINISHED_PREFIX)
                 || isInstallation(name)
                 || isReplaced(name)
+                || SetAside.isSetAside(name)
                 || List.of(
                                 EpochFiles.ACCEPTED,
                                 EpochFiles.CURRENT,
                                 StartTimes.NAME,
                                 PeerTxnLimitsFile.NAME,
+                                RejoinFiles.ROSTER,
+                                RejoinFiles.MARKER,
+                                HistoryEnd.NAME,
                                 DataDirectory.LOCK)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }

@@ -62,6 +62,11 @@ public final class OverlayDisk implements Disk {
         return version(file).size();
     }
 
+    @Override
+    public long inode(Path file) throws IOException {
+        return versions.containsKey(file) ? 0 : real.inode(file);
+    }
+
     private FileVersion version(Path file) throws IOException {
         FileVersion version = versions.get(file);
         if (version != null) {

@@ -1,5 +1,6 @@
 package io.quorate.storage.log;
 
+import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
 import io.quorate.storage.log.LogReader.Entry;
 import java.io.IOException;
@@ -24,11 +25,12 @@ public final class LogRepair {
         this.settings = settings;
     }
 
+    /// @param knownDurable a txn that no crash can have torn; {@link Zxid#ZERO} if none is known
     /// @throws StorageFailure if the newest file is damaged
-    public void repair() throws IOException {
+    public void repair(Zxid knownDurable) throws IOException {
         List<LogFile> files = LogFile.in(disk, directory);
         for (LogFile newest : files.reversed()) {
-            if (repairIfNotEmpty(newest)) {
+            if (repairIfNotEmpty(newest, knownDurable)) {
                 return;
             }
             LOG.warn("The log file {} holds no txn and is removed", newest);
@@ -37,17 +39,19 @@ public final class LogRepair {
         }
     }
 
-    private boolean repairIfNotEmpty(LogFile file) throws IOException {
+    private boolean repairIfNotEmpty(LogFile file, Zxid knownDurable) throws IOException {
         long validBytes;
         LogTail tail;
         try (LogReader reader = LogReader.open(disk, file, settings.maxRecordBytes())) {
-            Entry entry = reader.next();
-            while (entry != null) {
-                entry = reader.next();
+            Zxid last = Zxid.ZERO;
+            for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                last = entry.zxid();
             }
             validBytes = reader.validBytes();
             tail = LogTail.classify(disk, reader, settings.maxRecordBytes());
-            if (tail == LogTail.DAMAGED) {
+            boolean looksTorn = tail != LogTail.CLEAN || validBytes <= LogFile.HEADER_BYTES;
+            boolean wasDurable = file.first().isAtMost(knownDurable) && knownDurable.isAfter(last);
+            if (tail == LogTail.DAMAGED || (looksTorn && wasDurable)) {
                 throw LogReplayer.damaged(reader);
             }
         }

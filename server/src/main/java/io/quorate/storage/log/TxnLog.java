@@ -25,13 +25,16 @@ public final class TxnLog {
     private final Disk disk;
     private final Path directory;
     private final LogSettings settings;
+    private final Runnable onNewFile;
     private final JuteWriter unwritten = new JuteWriter(INITIAL_BUFFER_BYTES);
     private final Adler32 adler = new Adler32();
 
     private @Nullable Precondition precondition;
     private @Nullable Zxid last;
     private @Nullable Zxid firstUnwritten;
-    private Zxid durable = Zxid.UNKNOWN;
+
+    /// Read by any thread.
+    private volatile Zxid durable = Zxid.UNKNOWN;
 
     private Disk.@Nullable Output file;
     private @Nullable Path filePath;
@@ -48,6 +51,12 @@ public final class TxnLog {
     }
 
     public TxnLog(Disk disk, Path directory, LogSettings settings) {
+        this(disk, directory, settings, () -> {});
+    }
+
+    /// @param onNewFile runs when the first txns of a file are durable, before {@link #flush} returns
+    public TxnLog(Disk disk, Path directory, LogSettings settings, Runnable onNewFile) {
+        this.onNewFile = onNewFile;
         this.disk = disk;
         this.directory = directory;
         this.settings = settings;
@@ -103,6 +112,7 @@ public final class TxnLog {
         if (first == null) {
             return durable;
         }
+        boolean isNewFile = file == null;
         try {
             Disk.Output output = file;
             if (output == null) {
@@ -121,6 +131,9 @@ public final class TxnLog {
         if (last != null) {
             durable = last;
         }
+        if (isNewFile) {
+            onNewFile.run();
+        }
         if (settings.logSizeLimitBytes() > 0 && fileUsedBytes > settings.logSizeLimitBytes()) {
             closeFile();
         }
@@ -133,7 +146,7 @@ public final class TxnLog {
         closeFile();
     }
 
-    /// The last durable zxid.
+    /// The last durable zxid. Any thread may ask.
     public Zxid durable() {
         return durable;
     }

@@ -127,7 +127,7 @@ record Damage(String name, Outcome outcome, Function<DataFiles, Path> corruption
 
     /// The reaction of the damaged server while its peers are healthy.
     enum Outcome {
-        /// Exits with an error that names the file.
+        /// Exits with an error that names the file, unless it may heal from its peers.
         REFUSES,
         /// Recovers the same data as its peers.
         SERVES

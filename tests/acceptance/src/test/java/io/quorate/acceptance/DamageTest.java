@@ -13,13 +13,13 @@ import io.quorate.harness.Eventually;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// One of three servers has corrupt files. It either exits with an error that names the file, or recovers from its
-/// peers. It never serves wrong data.
+/// One of three servers has corrupt files. It heals from its peers or, with `healFromPeers=false`, exits with an error
+/// that names the file. It never serves wrong data.
 ///
 /// Two servers keep running and taking writes. Before each test, the third gets the same old files back.
 final class DamageTest {
@@ -94,20 +94,37 @@ final class DamageTest {
     void noDamageIsServed(Damage damage) throws Exception {
         Path file = damage.applyTo(victim.data());
         switch (damage.outcome()) {
-            case REFUSES -> assertThatThrownBy(DamageTest::startInThisJvm).hasMessageContaining(file.toString());
-            case SERVES -> {
-                try (Server server = startInThisJvm()) {
-                    Eventually.holds(
-                            "the damaged server serves", () -> server.status().serving());
-                    assertThat(TreeImage.through(ensemble.leader()).differences(TreeImage.through(victim)))
-                            .isEmpty();
-                }
-            }
+            case REFUSES -> assertThatThrownBy(() -> startInThisJvm(false)).hasMessageContaining(file.toString());
+            case SERVES -> assertServesTheLeadersTree();
         }
     }
 
-    private static Server startInThisJvm() throws InvalidConfigException {
-        return Server.start(ConfigReader.read(List.of(victim.config().toString()), new Properties()), code -> {
+    @ParameterizedTest
+    @MethodSource("refusedWithoutHealing")
+    @Tag("long")
+    void allOtherDamageHeals(Damage damage) throws Exception {
+        Path _ = damage.applyTo(victim.data());
+        assertServesTheLeadersTree();
+    }
+
+    static Stream<Damage> refusedWithoutHealing() {
+        return Damage.all().stream()
+                .filter(damage -> damage.outcome() == Damage.Outcome.REFUSES
+                        && !damage.name().startsWith("my id"));
+    }
+
+    private static void assertServesTheLeadersTree() throws Exception {
+        try (Server server = startInThisJvm(true)) {
+            Eventually.holds("the damaged server serves", () -> server.status().serving());
+            assertThat(TreeImage.through(ensemble.leader()).differences(TreeImage.through(victim)))
+                    .isEmpty();
+        }
+    }
+
+    private static Server startInThisJvm(boolean heals) throws InvalidConfigException {
+        var system = new Properties();
+        system.setProperty("zookeeper.healFromPeers", String.valueOf(heals));
+        return Server.start(ConfigReader.read(List.of(victim.config().toString()), system), code -> {
             throw new AssertionError("the server wants this process to end with exit code " + code);
         });
     }
@@ -119,14 +136,14 @@ final class DamageTest {
     }
 
     @Test
-    void aServerWithNothingLeftGetsEverythingFromItsPeers() throws Exception {
+    void aDamagedServerKeepsItsFilesAndGetsEverythingFromItsPeers() throws Exception {
         Path log = victim.data().logs().getLast();
         Path _ = DataFiles.flip(log, DataFiles.records(log).getFirst().body());
-        assertThat(startAndExpectExit()).contains("version-2 can be moved out of " + victim.dataDirectory());
-        // As the error message advises.
-        Files.move(victim.versionTwo(), victim.directory().resolve("version-2.damaged." + written));
+        byte[] damaged = DataFiles.content(log);
+
         victim.start();
         ensemble.awaitServing();
+        assertThat(log.resolveSibling("damaged-1-" + log.getFileName())).hasBinaryContent(damaged);
         TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).hasSizeGreaterThan(200);
         victim.kill();
@@ -144,12 +161,8 @@ final class DamageTest {
             Path file = all.get(random.nextInt(all.size()));
             DataFiles.flip(file, random.nextInt(DataFiles.content(file).length));
             victim.start();
-            if (victim.awaitServingOrExit().isPresent()) {
-                TreeImage _ = Agreement.assertSameTrees(ensemble);
-            } else {
-                assertThat(victim.exitCode()).as(victim.lastLines()).isEqualTo(1);
-                assertThat(victim.lastLines()).contains(victim.versionTwo().toString());
-            }
+            assertThat(victim.awaitServingOrExit()).as(victim.lastLines()).isPresent();
+            TreeImage _ = Agreement.assertSameTrees(ensemble);
             resetVictimAndWrite();
         }
     }

@@ -7,6 +7,8 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Roster;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;
@@ -22,11 +24,21 @@ final class MemoryDisk implements ServerDisk {
     private long acceptedEpoch;
     private long currentEpoch;
     private Map<ServerId, Integer> peerTxnLimits = Map.of();
+    private Rejoin rejoin = Rejoin.NONE;
+    private Roster roster = Roster.EMPTY;
 
     @Override
     public Recovered open(ServerConfig config) {
         return new Recovered(
-                tree(), List.copyOf(log), acceptedEpoch, currentEpoch, true, Recovered.Replayed.NOTHING, peerTxnLimits);
+                tree(),
+                List.copyOf(log),
+                acceptedEpoch,
+                currentEpoch,
+                rejoin,
+                false,
+                Recovered.Replayed.NOTHING,
+                peerTxnLimits,
+                roster);
     }
 
     @Override
@@ -58,8 +70,14 @@ final class MemoryDisk implements ServerDisk {
             }
             case Effect.SaveConfigurations ignored ->
                 throw Invariant.violation("%s is handled by the server, not by its disk", order);
-            case Effect.SaveRoster ignored -> null;
-            case Effect.SaveRejoin ignored -> null;
+            case Effect.SaveRoster(Roster saved) -> {
+                roster = saved;
+                yield null;
+            }
+            case Effect.SaveRejoin(Rejoin saved) -> {
+                rejoin = saved;
+                yield null;
+            }
             case Effect.SavePeerTxnLimits(var bytes) -> {
                 peerTxnLimits = bytes;
                 yield null;

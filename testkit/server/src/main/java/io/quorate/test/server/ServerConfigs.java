@@ -49,6 +49,8 @@ final class ServerConfigs {
         entries.keySet().removeIf(DEPLOYMENT_KEYS.asMatchPredicate());
         Properties system = System.getProperties();
         addDefaults(DEFAULTS, entries, system);
+        // As in ZooKeeper, a server whose data a test has deleted votes at once.
+        addDefaults(Map.of("healFromPeers", "false"), entries, system);
         if (!options.keepsConnections() && !isSet(HOLD_KEY, entries, system)) {
             addDefaults(ZOOKEEPER_FAILOVER, entries, system);
         }

@@ -1,0 +1,138 @@
+package io.quorate.runtime.disk;
+
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
+import io.quorate.model.ServerId;
+import io.quorate.replica.Recovered;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.StorageFailure.Kind;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RejoinFiles;
+import io.quorate.storage.directory.RejoinMarker;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.tree.Tree;
+import io.quorate.zab.quorum.Configurations;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens and loads a server's directories. It decides whether damage heals from the peers, and says what to do if not.
+public final class Startup {
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.runtime.Server");
+
+    private final ServerConfig config;
+
+    public Startup(ServerConfig config) {
+        this.config = config;
+    }
+
+    public DataDirectory open() {
+        ServerConfig.Storage storage = config.storage();
+        ServerConfig.Directories directories = config.directories();
+        StorageSettings settings = new StorageSettings(
+                storage.preallocationBytes(),
+                storage.logSizeLimitBytes(),
+                storage.sync(),
+                storage.recentTxns(),
+                storage.maxRecordBytes(),
+                directories.mayCreate(),
+                storage.mayStartEmpty(),
+                storage.trustEmptySnapshot(),
+                storage.snapshotForm());
+        return DataDirectory.open(new RealDisk(), directories.data(), directories.log(), settings);
+    }
+
+    /// @throws StorageFailure if the files cannot be used, and this server cannot heal
+    public Recovered recover(DataDirectory directory, Measurements measurements) {
+        long began = System.nanoTime();
+        TimedRecovery recovery =
+                new TimedRecovery(new TreeRecovery(config.znodes().ttlForms()));
+        Recovered recovered = StorageWork.recover(directory, recovery, mayHeal());
+        long tookNanos = System.nanoTime() - began;
+        recovery.report(measurements);
+        measurements.recordDuration(Metric.DBINITTIME, tookNanos);
+        String damage = directory.damage();
+        if (damage != null) {
+            LOG.warn(
+                    "This server's files are damaged: {}. It does not vote until it has the history of the others. The"
+                            + " files stay in place until a leader with a quorum has admitted it",
+                    damage);
+            return recovered;
+        }
+        if (directory.rejoinMarker() != RejoinMarker.NONE && config.membership().standalone()) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    config.directories().snapshots().resolve(RejoinFiles.MARKER)
+                            + " shows that this server had not finished rejoining its ensemble, so its history may be"
+                            + " incomplete; a standalone server cannot complete it");
+        }
+        Tree tree = recovered.tree();
+        LOG.info(
+                "Recovered {} znodes and {} sessions up to zxid {} in {} ms",
+                tree.znodeCount(),
+                tree.sessionCount(),
+                tree.zxid(),
+                TimeUnit.NANOSECONDS.toMillis(tookNanos));
+        return recovered;
+    }
+
+    public boolean mayHeal() {
+        return config.storage().guards().healsFromPeers() && othersAreQuorum();
+    }
+
+    private boolean othersAreQuorum() {
+        ServerConfig.Membership membership = config.membership();
+        Configurations configurations = membership.configurations();
+        return !membership.standalone()
+                && configurations.isQuorum(configurations.voterIds().stream()
+                        .filter(voter -> !voter.equals(membership.self()))
+                        .toList());
+    }
+
+    /// What to do after damage has ended the start.
+    public String advice() {
+        if (othersAreQuorum()) {
+            return "Set healFromPeers=true and start again. Or, while the other servers serve clients, version-2 can be"
+                    + " moved out of " + directories() + " and this server started with db.autocreate=false: it then"
+                    + " gets everything from its peers";
+        }
+        if (config.membership().configurations().voterIds().size() > 1) {
+            return "This server does not heal by itself, as there is no quorum without it. If the other voters are"
+                    + " intact, version-2 can be moved out of " + directories() + " and this server started again: it"
+                    + " then gets everything from its peers. If not, " + recoverAdvice();
+        }
+        return "No other server has this data. Run `quorate doctor " + configFile() + "` to see all damage. Then run"
+                + " `quorate recover " + configFile() + "` to go on from what is readable, or `quorate restore` to go"
+                + " on from a backup";
+    }
+
+    /// The end of a damaged server that has found no quorum with data.
+    ///
+    /// @param withoutData the voters that have lost their data, this one included
+    public StorageFailure cannotRejoin(DataDirectory directory, List<ServerId> withoutData) {
+        return new StorageFailure(
+                Kind.UNUSABLE_DATA,
+                "This server cannot heal: the servers " + withoutData + " have damaged files or no data, and the others"
+                        + " are no quorum. Its files may hold the only copy of acknowledged writes, and stay in place: "
+                        + directory.damage() + ". To go on, " + recoverAdvice());
+    }
+
+    private String recoverAdvice() {
+        return "stop the server with the newest data, run `quorate recover " + configFile()
+                + "` there, and start the servers again";
+    }
+
+    private String configFile() {
+        return config.file() == null ? "ZOO_CFG" : config.file().toString();
+    }
+
+    private String directories() {
+        ServerConfig.Directories directories = config.directories();
+        return directories.data().equals(directories.log())
+                ? directories.data().toString()
+                : directories.data() + " and of " + directories.log();
+    }
+}

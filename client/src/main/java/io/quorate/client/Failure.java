@@ -12,6 +12,7 @@ public enum Failure {
     MARSHALLING_ERROR(-5, "MarshallingError"),
     UNIMPLEMENTED(-6, "Unimplemented"),
     OPERATION_TIMEOUT(-7, "OperationTimeout"),
+    /// Also the reply to a write or a watch for which the memory limit of the servers leaves no room.
     BAD_ARGUMENTS(-8, "BadArguments"),
     NEW_CONFIG_NO_QUORUM(-13, "NewConfigNoQuorum"),
     RECONFIG_IN_PROGRESS(-14, "ReconfigInProgress"),

@@ -26,15 +26,14 @@ record MultiCall(Chroot chroot, List<Request> operations) {
             Response.Result result = response.results().get(i);
             // Operations before the failed one report no error; those after it report RUNTIME_INCONSISTENCY.
             if (result.error() != ErrorCode.OK && result.error() != ErrorCode.RUNTIME_INCONSISTENCY) {
-                throw new RequestException(result.error().code(), path(i), null);
+                int code = result.error().code();
+                throw i < operations.size()
+                        ? RequestException.ofReply(code, operations.get(i), operations.get(i).path())
+                        : new RequestException(code, null, null);
             }
             results.add(inward(result));
         }
         return List.copyOf(results);
-    }
-
-    private @Nullable String path(int index) {
-        return index < operations.size() ? operations.get(index).path() : null;
     }
 
     private Request outward(Request operation) {

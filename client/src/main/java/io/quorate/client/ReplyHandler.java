@@ -77,7 +77,7 @@ final class ReplyHandler {
         lastZxid = Math.max(lastZxid, reply.zxid().value());
         remember(call.request(), reply.errorCode());
         if (reply.errorCode() != 0) {
-            call.answer().completeExceptionally(new RequestException(reply.errorCode(), call.path(), null));
+            call.answer().completeExceptionally(RequestException.ofReply(reply.errorCode(), call.request(), call.path()));
             return;
         }
         try {

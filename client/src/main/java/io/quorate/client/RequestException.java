@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
 import org.jspecify.annotations.Nullable;
 
 /// A call failed. The message is that of ZooKeeper's own client, followed by details.
@@ -19,6 +21,16 @@ public final class RequestException extends RuntimeException {
 
     static RequestException of(Failure failure, @Nullable String path, @Nullable String detail) {
         return new RequestException(failure.code(), path, detail);
+    }
+
+    /// The error with which a server has answered `request`.
+    static RequestException ofReply(int code, Request request, @Nullable String path) {
+        boolean takesMemory = request instanceof Request.Create
+                || request instanceof Request.SetData
+                || request.op() == OpCode.ADD_WATCH
+                || (request instanceof Request.Watchable read && read.watch());
+        boolean mayBeFull = takesMemory && code == Failure.BAD_ARGUMENTS.code();
+        return new RequestException(code, path, mayBeFull ? "the servers may be at their memory limit" : null);
     }
 
     private RequestException(String message, RequestException cause) {

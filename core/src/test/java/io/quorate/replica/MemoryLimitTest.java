@@ -188,6 +188,36 @@ final class MemoryLimitTest {
     }
 
     @Test
+    void aLeaderKeepsOneOldTreeForSnapshotsIfTwoDoNotFit() {
+        TestEnsemble five = new TestEnsemble(5, new Random(1));
+        five.tickMillis = 2000;
+        five.guards = new GuardSettings(false, LIMIT);
+        five.peers = PeerLimits.DEFAULT.with(new SyncLimits(true, 10, 100));
+        List.of(3, 4, 5).forEach(five::start);
+        five.await(() -> five.serves(5), 20);
+        TestClient client = five.connectedClient("client", 5);
+        five.call(client, create("/large", 200_000, PERSISTENT));
+        for (long id = 1; id <= 2; id++) {
+            long learner = id;
+            five.onEffect = (_, effect) -> {
+                if (effect instanceof Effect.SendSnapshot) {
+                    five.stuckDisks.add(learner);
+                }
+            };
+            five.start(learner);
+            five.await(() -> five.stuckDisks.contains(learner), 5);
+            assertThat(five.reports(Effect.Warning.class)).isEmpty();
+            five.call(client, set("/large", 200_000));
+        }
+        five.await(() -> !five.reports(Effect.Warning.class).isEmpty(), 2);
+
+        assertThat(five.reports(Effect.Warning.class).getFirst()).asString().contains("server 2: its snapshot");
+        five.onEffect = (_, _) -> {};
+        five.stuckDisks.clear();
+        five.awaitAllServing();
+    }
+
+    @Test
     void sessionsEndWithAClosedConnectionAndOldOnesStillResume() {
         TestClient old = start(LIMIT);
         TestClient last = old;

@@ -20,13 +20,17 @@ final class HeapFindingsTest {
             "zk_znode_count\t10000000\nzk_approximate_data_size\t1230000000\nzk_global_sessions\t100\nzk_watch_count\t0\n";
 
     private static List<String> found(String version, String heap) {
+        return found(version, heap, TEN_MILLION);
+    }
+
+    private static List<String> found(String version, String heap, String metrics) {
         var server = new RunningServer(
                 new ServerAddress("zk1", 2181),
                 Map.of(
                         "srvr",
                         "Zookeeper version: " + version + ", built on 2026-01-01\nMode: leader\n",
                         "mntr",
-                        TEN_MILLION,
+                        metrics,
                         "envi",
                         "jvm.memory.max=" + heap + "MB\n"),
                 "");
@@ -40,9 +44,17 @@ final class HeapFindingsTest {
         assertThat(found("3.9.6-quorate-0.1.0", "5000"))
                 .containsExactly(
                         "WARNING zk1:2181: Its heap is 5000 MB, and with 10000000 znodes and 1173 MB of paths and"
-                                + " data a server needs a heap of 5446 MB, with room for growth and for a snapshot from the"
+                                + " data a server needs a heap of 8008 MB, with room for growth and for a snapshot from the"
                                 + " leader.");
-        assertThat(found("3.9.6-quorate-0.1.0", "5446")).isEmpty();
+        assertThat(found("3.9.6-quorate-0.1.0", "8008")).isEmpty();
+    }
+
+    @Test
+    void theSizeThatTheMemoryLimitCountsDecides() {
+        String metrics = TEN_MILLION + "zk_memory_used_bytes\t" + (70 << 20) + "\nzk_client_memory_bytes\t" + (10 << 20) + "\n";
+
+        assertThat(found("3.9.6-quorate-0.3.0", "331", metrics)).singleElement().asString().contains("heap of 332 MB");
+        assertThat(found("3.9.6-quorate-0.3.0", "332", metrics)).isEmpty();
     }
 
     /// It needs more for the same.
@@ -57,12 +69,12 @@ final class HeapFindingsTest {
         var server = new ServerFiles(directory.resolve("data")).txns(1, 1, 20);
         Path config = Files.writeString(
                 directory.resolve("zoo.cfg"), "dataDir=" + server.data + "\nclientPort=2181\ntickTime=2000\n");
-        Path flags = Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=100\n");
+        Path flags = Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=30\n");
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .anySatisfy(line -> assertThat(line)
-                        .startsWith("WARNING zookeeper-env.sh: Its heap is 100 MB, and with 25 znodes and ")
-                        .contains(" a server needs a heap of 129 MB"));
-        Files.writeString(flags, "ZK_SERVER_HEAP=129\n");
+                        .startsWith("WARNING zookeeper-env.sh: Its heap is 30 MB, and with 25 znodes and ")
+                        .contains(" a server needs a heap of 33 MB"));
+        Files.writeString(flags, "ZK_SERVER_HEAP=33\n");
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .noneMatch(line -> line.contains("needs a heap"));
     }

@@ -4,22 +4,20 @@ import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerRelease;
 import io.quorate.probe.RunningServer;
+import io.quorate.operation.MemoryLimit;
+import io.quorate.tree.MemoryCost;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Checks that the heap of a server is large enough for its data and for growth.
+/// Checks that the heap of a server gives a memory limit that is large enough for its data and for growth.
 public final class HeapCheck {
-    /// A measured value; see `docs/limits.md`.
+    /// For earlier releases, which do not report their logical size.
     private static final long BYTES_PER_ZNODE = 100;
 
-    private static final long BYTES_PER_SESSION = 2600;
     private static final long BYTES_PER_WATCH = 50;
-
-    /// New objects, recent txns, requests and replies.
-    private static final long WORKING_BYTES = 128L << 20;
 
     private static final Pattern MEGABYTES = Pattern.compile("(\\d{1,9})MB");
 
@@ -28,12 +26,11 @@ public final class HeapCheck {
     /// What a server has in memory.
     ///
     /// @param bytes the characters of all paths and the bytes of all data, `zk_approximate_data_size`
-    public record Contents(long znodes, long bytes, long sessions, long watches) {
-        /// The heap that this data needs: twice its size, because a server keeps its old tree while it receives
-        /// a snapshot from the leader, plus a quarter of each for growth.
+    /// @param memoryBytes what the memory limit counts
+    public record Contents(long znodes, long bytes, long memoryBytes) {
+        /// The heap with which this data takes four fifths of the default memory limit.
         long heapBytes() {
-            long live = bytes + BYTES_PER_ZNODE * znodes + BYTES_PER_SESSION * sessions + BYTES_PER_WATCH * watches;
-            return WORKING_BYTES + live / 2 * 5;
+            return new MemoryLimit(memoryBytes + memoryBytes / 4).heapBytes();
         }
 
         /// As a part of a sentence.
@@ -68,11 +65,12 @@ public final class HeapCheck {
                 || !server.version().map(ServerRelease::isQuorate).orElse(false)) {
             return Optional.empty();
         }
-        var contents = new Contents(
-                (long) znodes.getAsDouble(),
-                (long) bytes.getAsDouble(),
-                (long) server.metric("global_sessions").orElse(0),
-                (long) server.metric("watch_count").orElse(0));
+        double treeBytes = server.metric("memory_used_bytes")
+                .orElse(bytes.getAsDouble()
+                        + BYTES_PER_ZNODE * znodes.getAsDouble()
+                        + MemoryCost.SESSION_BYTES * server.metric("global_sessions").orElse(0));
+        double clientBytes = server.metric("client_memory_bytes").orElse(BYTES_PER_WATCH * server.metric("watch_count").orElse(0));
+        var contents = new Contents((long) znodes.getAsDouble(), (long) bytes.getAsDouble(), (long) (treeBytes + clientBytes));
         OptionalLong heap = maxHeap(server);
         if (heap.isPresent()) {
             compare(server.name(), heap.getAsLong(), contents, findings);

@@ -41,7 +41,7 @@ public final class StartCheck {
             compareDigests(data, loaded, findings);
             Tree tree = loaded.state();
             var contents =
-                    new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.sessionCount(), 0);
+                    new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.memoryBytes());
             HeapCheck.check(configured, contents, findings);
             return "a start would find " + tree.znodeCount() + " znodes with " + ByteSize.text(contents.bytes())
                     + " and " + tree.sessionCount() + " sessions, up to " + loaded.lastLogged() + ", and "

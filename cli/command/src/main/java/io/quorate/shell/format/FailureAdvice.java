@@ -28,7 +28,11 @@ public final class FailureAdvice {
             case INVALID_ACL ->
                 "The server rejects the ACL for " + path
                         + ". An example: world:anyone:cdrwa. The scheme auth needs a login: `addauth digest USER:PASSWORD`.";
-            case BAD_ARGUMENTS -> "The server rejects the arguments for " + path + ".";
+            case BAD_ARGUMENTS ->
+                e.detail() == null
+                        ? "The server rejects the arguments for " + path + "."
+                        : "The server rejects the arguments for " + path + detail
+                                + ". `quorate doctor --server HOST:PORT` tells whether they are.";
             case QUOTA_EXCEEDED -> "This would exceed the quota for " + path + ". `listquota` shows it.";
             case UNIMPLEMENTED -> "The server does not support this request, or does not allow it.";
             case CONNECTION_LOSS ->

@@ -1,0 +1,107 @@
+package io.quorate.acceptance.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.ProcessReaper;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.ZKUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Three processes with the collector of production, under clients that take memory without end.
+@Tag("long")
+final class FloodedServersTest {
+    /// Every synchronization is a snapshot, which the follower receives beside its own tree.
+    private static final Map<String, String> SETTINGS = Map.of(
+            "maxClientCnxns", "0",
+            "forceSnapshotSync", "true",
+            "tickTime", "2000",
+            "maxSessionTimeout", "60000",
+            "autopurge.purgeInterval", "1");
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @ParameterizedTest
+    @CsvSource({
+        "64, CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS",
+        "64, LARGE_VALUES WATCHES",
+        "64, TINY_CREATES WATCHES",
+        "1000, CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS"
+    })
+    void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, String kindNames) throws Exception {
+        List<Floods.Kind> kinds = Stream.of(kindNames.split(" ")).map(Floods.Kind::valueOf).toList();
+        Ensemble ensemble = testbed.ensemble(3, SETTINGS);
+        for (Member member : ensemble.members()) {
+            member.setEnvironment("ZK_SERVER_HEAP", heapMib);
+            member.setEnvironment("SERVER_JVMFLAGS", ProcessReaper.MARKER + " -XX:TieredStopAtLevel=1");
+        }
+        ensemble.start();
+        try (CuratorFramework client =
+                CuratorFrameworkFactory.newClient(ensemble.connectString(), 60_000, 60_000, new RetryNTimes(100, 200))) {
+            client.start();
+            new InterProcessMutex(client, "/locks/held").acquire();
+            long session = client.getZookeeperClient().getZooKeeper().getSessionId();
+
+            try (Floods floods = new Floods(ensemble, kinds)) {
+                for (Floods.Kind kind : kinds) {
+                    Eventually.holds(kind + " are refused", () -> floods.refusals(kind) > 100 || !areAlive(ensemble));
+                }
+                assertAlive(ensemble);
+                InterProcessMutex later = new InterProcessMutex(client, "/locks/held-later");
+                later.acquire();
+                later.release();
+                restartWithASnapshot(ensemble.followers().getFirst());
+                assertAlive(ensemble);
+                restartWithASnapshot(ensemble.leader());
+            }
+            assertAlive(ensemble);
+            ensemble.killAll();
+            ensemble.start();
+
+            String lock = "/locks/held/" + client.getChildren().forPath("/locks/held").getFirst();
+            assertThat(client.checkExists().forPath(lock).getEphemeralOwner()).isEqualTo(session);
+            assertThat(client.getZookeeperClient().getZooKeeper().getSessionId()).isEqualTo(session);
+        }
+        assertThat(String.join("\n", ensemble.member(1).logLines())).contains("The latest growth is in /flood");
+        Eventually.holds("a delete ends the refusals", () -> {
+            try (StockClient client = StockClient.connect(ensemble)) {
+                return ZKUtil.deleteRecursive(client.zk(), "/flood", 1000)
+                        && client.create("/after", new byte[500_000]).equals("/after");
+            }
+        });
+        assertAlive(ensemble);
+    }
+
+    private static void restartWithASnapshot(Member member) throws Exception {
+        int lines = member.logLines().size();
+        member.kill();
+        member.start();
+        member.awaitServing();
+        assertThat(member.logAfter(lines)).containsIgnoringCase("snapshot");
+    }
+
+    private static boolean areAlive(Ensemble ensemble) {
+        return ensemble.running().size() == ensemble.members().size();
+    }
+
+    private static void assertAlive(Ensemble ensemble) throws Exception {
+        for (Member member : ensemble.members()) {
+            assertThat(member.alive()).as("%s\n%s", member, member.lastLines()).isTrue();
+            assertThat(member.logLines()).noneMatch(line -> line.contains("OutOfMemoryError"));
+        }
+    }
+}

@@ -28,7 +28,8 @@ record MultiCall(Chroot chroot, List<Request> operations) {
             if (result.error() != ErrorCode.OK && result.error() != ErrorCode.RUNTIME_INCONSISTENCY) {
                 int code = result.error().code();
                 throw i < operations.size()
-                        ? RequestException.ofReply(code, operations.get(i), operations.get(i).path())
+                        ? RequestException.ofReply(
+                                code, operations.get(i), operations.get(i).path())
                         : new RequestException(code, null, null);
             }
             results.add(inward(result));

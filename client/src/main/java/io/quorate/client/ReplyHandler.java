@@ -77,7 +77,8 @@ final class ReplyHandler {
         lastZxid = Math.max(lastZxid, reply.zxid().value());
         remember(call.request(), reply.errorCode());
         if (reply.errorCode() != 0) {
-            call.answer().completeExceptionally(RequestException.ofReply(reply.errorCode(), call.request(), call.path()));
+            call.answer()
+                    .completeExceptionally(RequestException.ofReply(reply.errorCode(), call.request(), call.path()));
             return;
         }
         try {

@@ -34,7 +34,9 @@ public final class ReplicaSettings {
                 config.znodes().cleaner(),
                 membership.settings(),
                 config.failover(),
-                new GuardSettings(config.storage().guards().healsFromPeers(), 0),
+                new GuardSettings(
+                        config.storage().guards().healsFromPeers(),
+                        config.znodes().memoryLimitBytes()),
                 seed);
     }
 }

@@ -51,9 +51,13 @@ final class HeapFindingsTest {
 
     @Test
     void theSizeThatTheMemoryLimitCountsDecides() {
-        String metrics = TEN_MILLION + "zk_memory_used_bytes\t" + (70 << 20) + "\nzk_client_memory_bytes\t" + (10 << 20) + "\n";
+        String metrics =
+                TEN_MILLION + "zk_memory_used_bytes\t" + (70 << 20) + "\nzk_client_memory_bytes\t" + (10 << 20) + "\n";
 
-        assertThat(found("3.9.6-quorate-0.3.0", "331", metrics)).singleElement().asString().contains("heap of 332 MB");
+        assertThat(found("3.9.6-quorate-0.3.0", "331", metrics))
+                .singleElement()
+                .asString()
+                .contains("heap of 332 MB");
         assertThat(found("3.9.6-quorate-0.3.0", "332", metrics)).isEmpty();
     }
 

@@ -29,7 +29,7 @@ final class KnownKeys {
             pathStats.enabled pathStats.initialDelay pathStats.delay pathStats.topPathMax certificateWarningDays backupWarningHours
             jvm.pause.monitor jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms jvm.pause.info-threshold.ms
             client.portUnification leaderServes linearizableReads watchHistoryBytes localSessionsEnabled
-            localSessionsUpgradingEnabled readonlymode.enabled extensionOperations cnxTimeout electionPortBindRetry
+            localSessionsUpgradingEnabled readonlymode.enabled extensionOperations memoryLimitBytes cnxTimeout electionPortBindRetry
             maxClientHoldMillis leaderTimeoutMillis largeRequestThreshold largeRequestMaxBytes multiRead.maxOps multiRead.maxResponseBytes
             request_throttle_max_requests request_throttle_stall_time snapshotSizeFactor
             request_throttle_drop_stale request_stale_connection_check request_stale_latency_check

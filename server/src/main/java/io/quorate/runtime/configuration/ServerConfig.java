@@ -140,7 +140,13 @@ public record ServerConfig(
     /// The allowed kinds of znodes, and the automatic deletion of containers and TTL znodes.
     ///
     /// @param ttlForms how a snapshot encodes TTLs
-    public record Znodes(WriteSettings writes, CleanerSettings cleaner, TtlForms ttlForms) {}
+    /// @param memoryLimitBytes the logical size at which the tree stops growing; 0 for no limit
+    public record Znodes(WriteSettings writes, CleanerSettings cleaner, TtlForms ttlForms, long memoryLimitBytes) {
+        /// With the default limit for this JVM's heap.
+        public Znodes(WriteSettings writes, CleanerSettings cleaner, TtlForms ttlForms) {
+            this(writes, cleaner, ttlForms, ZnodesSection.defaultMemoryLimitBytes());
+        }
+    }
 
     /// The tick, the bounds of session timeouts, and the timeouts between servers.
     public record Timing(

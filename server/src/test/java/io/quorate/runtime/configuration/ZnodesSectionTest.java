@@ -26,6 +26,16 @@ class ZnodesSectionTest {
     }
 
     @Test
+    void theMemoryLimitIsOffOrAtLeastAMebibyte() throws Exception {
+        assertThat(read(Map.of("memoryLimitBytes", "0"), 1).memoryLimitBytes()).isZero();
+        assertThat(read(Map.of("memoryLimitBytes", "5000000000"), 1).memoryLimitBytes())
+                .isEqualTo(5_000_000_000L);
+        for (String bad : new String[] {"300", "300m", "-1"}) {
+            assertThatThrownBy(() -> read(Map.of("memoryLimitBytes", bad), 1)).hasMessageContaining("at least 1048576");
+        }
+    }
+
+    @Test
     void theKeysOfTheFileAreRead() throws Exception {
         assertThat(read(Map.of("extendedTypesEnabled", "true", "enforceQuota", "true"), 254)
                         .writes())

@@ -3,8 +3,8 @@ package io.quorate.doctor.checks;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerRelease;
-import io.quorate.probe.RunningServer;
 import io.quorate.operation.MemoryLimit;
+import io.quorate.probe.RunningServer;
 import io.quorate.tree.MemoryCost;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -68,9 +68,12 @@ public final class HeapCheck {
         double treeBytes = server.metric("memory_used_bytes")
                 .orElse(bytes.getAsDouble()
                         + BYTES_PER_ZNODE * znodes.getAsDouble()
-                        + MemoryCost.SESSION_BYTES * server.metric("global_sessions").orElse(0));
-        double clientBytes = server.metric("client_memory_bytes").orElse(BYTES_PER_WATCH * server.metric("watch_count").orElse(0));
-        var contents = new Contents((long) znodes.getAsDouble(), (long) bytes.getAsDouble(), (long) (treeBytes + clientBytes));
+                        + MemoryCost.SESSION_BYTES
+                                * server.metric("global_sessions").orElse(0));
+        double clientBytes = server.metric("client_memory_bytes")
+                .orElse(BYTES_PER_WATCH * server.metric("watch_count").orElse(0));
+        var contents =
+                new Contents((long) znodes.getAsDouble(), (long) bytes.getAsDouble(), (long) (treeBytes + clientBytes));
         OptionalLong heap = maxHeap(server);
         if (heap.isPresent()) {
             compare(server.name(), heap.getAsLong(), contents, findings);

@@ -40,8 +40,7 @@ public final class StartCheck {
             RecoveredState<Tree> loaded = directory.load(new TreeRecovery(forms));
             compareDigests(data, loaded, findings);
             Tree tree = loaded.state();
-            var contents =
-                    new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.memoryBytes());
+            var contents = new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.memoryBytes());
             HeapCheck.check(configured, contents, findings);
             return "a start would find " + tree.znodeCount() + " znodes with " + ByteSize.text(contents.bytes())
                     + " and " + tree.sessionCount() + " sessions, up to " + loaded.lastLogged() + ", and "

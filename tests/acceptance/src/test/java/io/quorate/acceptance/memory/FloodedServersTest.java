@@ -43,15 +43,16 @@ final class FloodedServersTest {
         "1000, CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS"
     })
     void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, String kindNames) throws Exception {
-        List<Floods.Kind> kinds = Stream.of(kindNames.split(" ")).map(Floods.Kind::valueOf).toList();
+        List<Floods.Kind> kinds =
+                Stream.of(kindNames.split(" ")).map(Floods.Kind::valueOf).toList();
         Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         for (Member member : ensemble.members()) {
             member.setEnvironment("ZK_SERVER_HEAP", heapMib);
             member.setEnvironment("SERVER_JVMFLAGS", ProcessReaper.MARKER + " -XX:TieredStopAtLevel=1");
         }
         ensemble.start();
-        try (CuratorFramework client =
-                CuratorFrameworkFactory.newClient(ensemble.connectString(), 60_000, 60_000, new RetryNTimes(100, 200))) {
+        try (CuratorFramework client = CuratorFrameworkFactory.newClient(
+                ensemble.connectString(), 60_000, 60_000, new RetryNTimes(100, 200))) {
             client.start();
             new InterProcessMutex(client, "/locks/held").acquire();
             long session = client.getZookeeperClient().getZooKeeper().getSessionId();
@@ -72,9 +73,11 @@ final class FloodedServersTest {
             ensemble.killAll();
             ensemble.start();
 
-            String lock = "/locks/held/" + client.getChildren().forPath("/locks/held").getFirst();
+            String lock =
+                    "/locks/held/" + client.getChildren().forPath("/locks/held").getFirst();
             assertThat(client.checkExists().forPath(lock).getEphemeralOwner()).isEqualTo(session);
-            assertThat(client.getZookeeperClient().getZooKeeper().getSessionId()).isEqualTo(session);
+            assertThat(client.getZookeeperClient().getZooKeeper().getSessionId())
+                    .isEqualTo(session);
         }
         assertThat(String.join("\n", ensemble.member(1).logLines())).contains("The latest growth is in /flood");
         Eventually.holds("a delete ends the refusals", () -> {
@@ -91,7 +94,7 @@ final class FloodedServersTest {
         member.kill();
         member.start();
         member.awaitServing();
-        assertThat(member.logAfter(lines)).containsIgnoringCase("snapshot");
+        assertThat(member.logAfter(lines)).contains("Installed the snapshot");
     }
 
     private static boolean areAlive(Ensemble ensemble) {

@@ -71,7 +71,8 @@ final class Floods implements AutoCloseable {
             }
         }
         for (Kind kind : kinds) {
-            ensemble.members().forEach(member -> threads.add(Thread.ofPlatform().daemon().start(() -> run(kind, member))));
+            ensemble.members()
+                    .forEach(member -> threads.add(Thread.ofPlatform().daemon().start(() -> run(kind, member))));
         }
     }
 
@@ -152,7 +153,8 @@ final class Floods implements AutoCloseable {
         }
     }
 
-    private static void create(ZooKeeper zk, String path, byte[] data, List<ACL> acl, CreateMode mode, IntConsumer done) {
+    private static void create(
+            ZooKeeper zk, String path, byte[] data, List<ACL> acl, CreateMode mode, IntConsumer done) {
         zk.create(path, data, acl, mode, (code, _, _, _) -> done.accept(code), null);
     }
 

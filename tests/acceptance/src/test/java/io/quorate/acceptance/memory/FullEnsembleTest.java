@@ -64,7 +64,8 @@ final class FullEnsembleTest {
     @Test
     @Tag("long")
     void everyClientSurvivesTheErrorAlsoThroughAZooKeeper() throws Exception {
-        Ensemble ensemble = testbed.ensemble(List.of(APACHE, QUORATE, QUORATE), SETTINGS).startLedBy(3);
+        Ensemble ensemble =
+                testbed.ensemble(List.of(APACHE, QUORATE, QUORATE), SETTINGS).startLedBy(3);
         fill(ensemble.member(1));
 
         for (Member follower : ensemble.followers()) {
@@ -82,8 +83,10 @@ final class FullEnsembleTest {
             }
         }
         String servers = ensemble.connectString();
-        String _ = testbed.quorate("lock", "--server", servers, "/new/lock", "--", "true").succeeded();
-        assertThat(testbed.quorate("shell", "--server", servers, "create", "/more", "x".repeat(5000)).err())
+        String _ = testbed.quorate("lock", "--server", servers, "/new/lock", "--", "true")
+                .succeeded();
+        assertThat(testbed.quorate("shell", "--server", servers, "create", "/more", "x".repeat(5000))
+                        .err())
                 .contains("memory limit");
     }
 }

@@ -179,6 +179,9 @@ public sealed interface Effect {
     /// @param failure why the restore failed; empty on success
     record Restored(Zxid zxid, String failure) implements Report {}
 
+    /// After the txn `zxid`, this learner's tree does not have the leader's digest.
+    record DigestMismatch(Zxid zxid) implements Report {}
+
     /// The reply to a {@link Event.HandOverRequested} that cannot be carried out.
     record HandOverRefused(String reason) implements Report {}
 

@@ -149,6 +149,9 @@ public sealed interface Event {
     /// and chooses the most up-to-date follower
     record HandOverRequested(@Nullable ServerId successor) implements ForEveryRole {}
 
+    /// An operator has downloaded a snapshot, which counts as a backup.
+    record BackupTaken() implements ForEveryRole {}
+
     /// An operator asks to replace the ensemble's state with `tree`. The result is {@link Effect.Restored}.
     record RestoreRequested(Tree tree) implements ForEveryRole {}
 }

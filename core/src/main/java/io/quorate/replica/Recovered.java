@@ -1,5 +1,6 @@
 package io.quorate.replica;
 
+import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.tree.Tree;
@@ -26,6 +27,12 @@ public record Recovered(
         Roster roster) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
+    }
+
+    /// Whether the tree lacks the digest that the leader has put into the last txn.
+    public boolean hasDigestMismatch() {
+        TxnDigest expected = recent.isEmpty() ? null : recent.getLast().digest();
+        return expected != null && expected.version() == TxnDigest.VERSION && !expected.equals(tree.digest());
     }
 
     /// @param bytes the total size of the replayed txns

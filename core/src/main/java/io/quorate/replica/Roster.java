@@ -13,8 +13,9 @@ import java.util.TreeSet;
 /// @param formerMembers the voters that have had a leader's history since then. One that comes back empty has lost it
 /// @param memoryLimits the memory limit that each other server has reported, in bytes
 /// @param birthMillis when the first leader of this history was elected, since 1970; 0 if unknown
+/// @param lastBackupMillis when the latest backup was taken, since 1970; 0 if none is known
 public record Roster(
-        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
+        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis, long lastBackupMillis) {
     public static final Roster EMPTY = new Roster(0, Set.of(), Map.of());
 
     public Roster {
@@ -24,5 +25,9 @@ public record Roster(
 
     public Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits) {
         this(recoveredEpoch, formerMembers, memoryLimits, 0);
+    }
+
+    public Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
+        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
     }
 }

@@ -23,7 +23,7 @@ final class TestDisk {
     /// The marker of a rejoining server.
     Rejoin rejoin = Rejoin.NONE;
 
-    private Roster roster = Roster.EMPTY;
+    Roster roster = Roster.EMPTY;
 
     private Tree base = Tree.initial();
     private final List<LoggedTxn> log = new ArrayList<>();

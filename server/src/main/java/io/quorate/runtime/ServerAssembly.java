@@ -1,5 +1,6 @@
 package io.quorate.runtime;
 
+import io.quorate.metrics.Metric;
 import io.quorate.admin.RecentEvents;
 import io.quorate.metrics.Measurements;
 import io.quorate.replica.Audit;
@@ -78,6 +79,7 @@ final class ServerAssembly {
         shutdown.add(directory::close);
         Measurements measurements = new Measurements();
         Recovered recovered = startup.recover(directory, measurements);
+        measurements.count(Metric.DIGEST_MISMATCHES_COUNT, recovered.hasDigestMismatch() ? 1 : 0);
         Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
         RecentEvents recentEvents = new RecentEvents();
         LiveServerStats stats =

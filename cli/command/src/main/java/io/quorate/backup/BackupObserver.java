@@ -273,6 +273,10 @@ final class BackupObserver {
         chapter.confirm(sameHistory ? millis : 0, servers);
         confirmedAtMillis = System.currentTimeMillis();
         end = listener.follows() ? null : new End.Complete();
+        if (end != null) {
+            // The leader takes a ping as the sign of a backup. A backup that follows replies to the leader's.
+            send(new PeerMessage.LearnerPing(chapter.last(), Map.of()));
+        }
     }
 
     private void send(PeerMessage message) {

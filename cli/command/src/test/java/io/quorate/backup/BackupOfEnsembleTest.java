@@ -1,5 +1,10 @@
 package io.quorate.backup;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.List;
+import io.quorate.command.ServerList;
+import io.quorate.probe.RunningServer;
+import io.quorate.probe.Probe;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a backup copies from a running ensemble, and what it refuses to take for its own history.
 @Timeout(300)
 final class BackupOfEnsembleTest {
+    private static final long POLL_NANOS = 20_000_000;
+
     @TempDir
     Path directory;
 
@@ -81,6 +88,36 @@ final class BackupOfEnsembleTest {
             assertThat(restored(created).find("/app")).isNotNull();
             assertThat(restored("end").find("/app")).isNull();
         }
+    }
+
+    @Test
+    void everyVoterKnowsTheAgeOfTheBackupAlsoAfterARestart() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
+            assertThat(ages(servers)).noneMatch(age -> age >= 0);
+            servers.stop(1);
+            while (Tool.backup(archive(), "--config", servers.config(2)).exitCode() != 0) {
+                // The other two may be electing a leader.
+                LockSupport.parkNanos(POLL_NANOS);
+assertThat(Thread.currentThread().isInterrupted()).isFalse();
+            }
+            awaitKnownBy(2, servers);
+            servers.stop();
+            awaitKnownBy(3, servers.start());
+        }
+    }
+
+    private static void awaitKnownBy(int count, ThreeServers servers) throws Exception {
+        while (ages(servers).stream().filter(age -> age >= 0).count() < count) {
+            LockSupport.parkNanos(POLL_NANOS);
+assertThat(Thread.currentThread().isInterrupted()).isFalse();
+        }
+    }
+
+    /// Not a number for a server that does not serve.
+    private static List<Double> ages(ThreeServers servers) throws Exception {
+        return RunningServer.ask(ServerList.parse(servers.connectString()), Probe.PLAIN).stream()
+                .map(server -> server.metric("backup_age_seconds").orElse(Double.NaN))
+                .toList();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// ```
 /// long MARKER, boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes,
-/// int count, { long formerMember }...
+/// long lastBackupMillis, int count, { long formerMember }...
 /// ```
 ///
 /// ZooKeeper and earlier releases ignore these trailing bytes, and never send them.
@@ -20,10 +20,11 @@ import java.util.List;
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if the sender knows of none
 /// @param birthMillis when the first leader of the sender's history was elected, since 1970; 0 if unknown
 /// @param memoryLimitBytes the largest tree that the sender can hold; 0 for no limit
+/// @param lastBackupMillis when the latest backup that the sender knows of was taken, since 1970; 0 for none
 /// @param formerMembers the voters that are known to have had a leader's history since that recovery
 public record PeerReport(
-        boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, List<ServerId> formerMembers) {
-    public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, List.of());
+        boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, long lastBackupMillis, List<ServerId> formerMembers) {
+    public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
 
     private static final long MARKER = 0x51756f7261746534L;
 
@@ -40,6 +41,7 @@ public record PeerReport(
         out.writeLong(recoveredEpoch);
         out.writeLong(birthMillis);
         out.writeLong(memoryLimitBytes);
+        out.writeLong(lastBackupMillis);
         out.writeInt(formerMembers.size());
         formerMembers.forEach(server -> out.writeLong(server.value()));
     }
@@ -56,10 +58,11 @@ public record PeerReport(
         }
         long birthMillis = in.readLong();
         long memoryLimitBytes = Math.max(0, in.readLong());
+        long lastBackupMillis = in.readLong();
         List<ServerId> formerMembers = new ArrayList<>();
         for (int left = in.readCount(Long.BYTES); left > 0; left--) {
             formerMembers.add(new ServerId(in.readLong()));
         }
-        return new PeerReport(rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, formerMembers);
+        return new PeerReport(rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
     }
 }

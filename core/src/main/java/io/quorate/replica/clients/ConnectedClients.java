@@ -1,5 +1,6 @@
 package io.quorate.replica.clients;
 
+import java.util.LinkedHashMap;
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.Identity;
@@ -71,6 +72,12 @@ final class ConnectedClients {
             }
         });
         return watched;
+    }
+
+    Map<SessionId, Integer> watchCounts() {
+        Map<SessionId, Integer> counts = new LinkedHashMap<>();
+        byConnection.forEach((connection, client) -> counts.put(client.session(), watches.pathCountOf(connection.value())));
+        return counts;
     }
 
     @Nullable

@@ -1,5 +1,6 @@
 package io.quorate.replica.clients;
 
+import java.util.Map;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -190,6 +191,10 @@ public final class RequestPipeline {
 
     public List<SessionsAndWatches.Watch> listWatches() {
         return clients.listWatches();
+    }
+
+    public Map<SessionId, Integer> watchCounts() {
+        return clients.watchCounts();
     }
 
     // ---- the handshake

@@ -1,5 +1,6 @@
 package io.quorate.replica.leader;
 
+import io.quorate.replica.state.Standing;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
@@ -50,6 +51,7 @@ public final class Broadcast implements Upstream {
     private final History history;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
+    private final Standing standing;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
@@ -79,6 +81,7 @@ public final class Broadcast implements Upstream {
         history = context.history();
         membership = context.membership();
         peerTxnLimits = context.peerTxnLimits();
+        standing = context.standing();
         clock = context.clock();
         outbox = context.outbox();
         this.pipeline = pipeline;
@@ -448,6 +451,10 @@ public final class Broadcast implements Upstream {
 
     public void onPingReply(Learner learner, Map<SessionId, Integer> touched) {
         learner.onPingReply();
+        if (learner.isBackup()) {
+            // A backup sends pings only after it has caught up.
+            standing.onBackup(learner.pingsAnswered() > 1);
+        }
         touched.forEach(this::touch);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.replica.learner;
 
+import io.quorate.replica.Effect;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.replica.state.History;
@@ -39,6 +40,9 @@ public final class DigestCheck {
             outbox.warn(
                     "The tree's digest after txn %s does not match the leader's yet, because the leader sent a fuzzy snapshot"
                             .formatted(txn.zxid()));
+        }
+        if (!same && trusted) {
+            outbox.emit(new Effect.DigestMismatch(txn.zxid()));
         }
         return same || !trusted;
     }

@@ -1,5 +1,6 @@
 package io.quorate.replica.roles;
 
+import java.util.Map;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -154,6 +155,7 @@ public final class Replica {
             case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
+            case Event.BackupTaken ignored -> context.standing().onBackup(false);
             case Event.RestoreRequested(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> onLearnerInfo(info);
             case Event.LinkEvent ignored -> {
@@ -315,6 +317,16 @@ public final class Replica {
                 role instanceof Leading leading ? toWallClock(leading.expiries()) : null,
                 hasLocal ? toWallClock(context.localSessions().expiries()) : null,
                 pipeline.listWatches());
+    }
+
+    /// When the latest backup was taken, in Unix time; 0 if none is known. {@link Effect.SaveRoster} has each change.
+    public long lastBackupMillis() {
+        return context.members().lastBackupMillis();
+    }
+
+    /// The number of watched paths of each connected session. This visits the clients, but not their watches.
+    public Map<SessionId, Integer> watchCounts() {
+        return pipeline.watchCounts();
     }
 
     /// Converts the keys from monotonic time to wall-clock time.

@@ -31,6 +31,7 @@ public final class Members {
     private final Map<ServerId, Long> memoryLimits;
     private long recoveredEpoch;
     private long birthMillis;
+    private long lastBackupMillis;
     private Roster saved;
 
     Members(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
@@ -39,6 +40,7 @@ public final class Members {
         this.membership = membership;
         this.outbox = outbox;
         saved = recovered.roster();
+        lastBackupMillis = saved.lastBackupMillis();
         memoryLimits = new TreeMap<>(saved.memoryLimits());
         // Otherwise an operator has removed or replaced the history on purpose, and has left the roster behind.
         boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
@@ -86,11 +88,20 @@ public final class Members {
     /// Persists the roster if it has changed.
     void save() {
         former.removeIf(server -> membership.configurations().member(server) == null);
-        Roster roster = new Roster(recoveredEpoch, former, memoryLimits, birthMillis);
+        Roster roster = new Roster(recoveredEpoch, former, memoryLimits, birthMillis, lastBackupMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
         }
+    }
+
+    /// When the latest backup was taken, in Unix time; 0 if none is known.
+    public long lastBackupMillis() {
+        return lastBackupMillis;
+    }
+
+    void onBackup(long takenMillis, long nowMillis) {
+        lastBackupMillis = LastBackup.later(lastBackupMillis, takenMillis, nowMillis);
     }
 
     long birthMillis() {
@@ -107,6 +118,7 @@ public final class Members {
                 recoveredEpoch,
                 showsBirth ? birthMillis : 0,
                 guards.memoryLimitBytes(),
+                lastBackupMillis,
                 List.copyOf(former));
     }
 

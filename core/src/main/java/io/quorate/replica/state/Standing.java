@@ -31,6 +31,7 @@ public final class Standing {
     private final Members members;
     private final Lineage lineage;
     private final Election election;
+    private final ReplicaClock clock;
     private final Outbox outbox;
     private final boolean declaredNew;
     private Rejoin reason;
@@ -52,6 +53,7 @@ public final class Standing {
         this.membership = membership;
         this.members = members;
         this.election = election;
+        this.clock = clock;
         this.outbox = outbox;
         lineage = new Lineage(history, members, clock, outbox);
         declaredNew = recovered.declaredNew();
@@ -109,11 +111,24 @@ public final class Standing {
     public boolean onReport(ServerId from, PeerReport theirs) {
         Right before = right;
         members.onReport(from, theirs);
+        if (membership.configurations().member(from) != null) {
+            members.onBackup(theirs.lastBackupMillis(), clock.wallMillis());
+        }
         if (reason == Rejoin.NONE) {
             checkOwnHistory(from);
         }
         publish();
         return right != before;
+    }
+
+    /// A backup has everything that this server has committed.
+    ///
+    /// @param isRepeated whether it keeps following, and has been counted before
+    public void onBackup(boolean isRepeated) {
+        if (!isRepeated || !LastBackup.isRecent(members.lastBackupMillis(), clock.wallMillis())) {
+            members.onBackup(clock.wallMillis(), clock.wallMillis());
+            publish();
+        }
     }
 
     /// Call after the marker is saved: the next start ignores a roster that does not fit the history of a voting

@@ -117,6 +117,9 @@ public final class EffectExecutor {
                     peers(effect).onReconfigured(configurations);
                     clientPortBinding.onReconfigured(configurations.current(), peers(effect)::isStopped);
                 }
+                if (command instanceof Effect.SaveRoster(var roster)) {
+                    stats.setLastBackupMillis(roster.lastBackupMillis());
+                }
                 if (command instanceof Effect.Append(var txn)) {
                     stats.recordLoggedTxn(txn.encoded().length);
                     metrics.proposed(txn.zxid());

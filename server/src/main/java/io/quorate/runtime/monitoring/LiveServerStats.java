@@ -75,6 +75,7 @@ public final class LiveServerStats implements ServerStats {
     private volatile Status status;
     private volatile Tree tree;
     private volatile boolean stopping;
+    private volatile long lastBackupMillis;
     private volatile long leaderSinceNanos;
     private volatile Sizes proposalSizes = Sizes.NONE;
     private final DiskCondition diskCondition;
@@ -102,6 +103,7 @@ public final class LiveServerStats implements ServerStats {
                 System::nanoTime);
         this.status = initialReplica.status();
         this.tree = initialReplica.tree();
+        this.lastBackupMillis = initialReplica.lastBackupMillis();
     }
 
     private static String text(@Nullable Path file) {
@@ -239,6 +241,24 @@ public final class LiveServerStats implements ServerStats {
         return conditions.current();
     }
 
+    public void setLastBackupMillis(long millis) {
+        lastBackupMillis = millis;
+    }
+
+    /// Tells the ensemble that a snapshot has been downloaded.
+    public void onBackupTaken() {
+        post(new Event.BackupTaken());
+    }
+
+    /// Observers are not told of each backup.
+    @Override
+    public long backupAgeSeconds() {
+        long taken = lastBackupMillis;
+        return taken == 0 || status.observes(config.membership().self())
+                ? -1
+                : TimeUnit.MILLISECONDS.toSeconds(Math.max(0, System.currentTimeMillis() - taken));
+    }
+
     public CertificatesInUse certificates() {
         return certificates;
     }
@@ -292,6 +312,11 @@ public final class LiveServerStats implements ServerStats {
     @Nullable
     public Tree tree() {
         return ask(replica -> replica.status().phase().equals("broadcast") ? replica.tree() : null);
+    }
+
+    /// Returns the tree after the last batch, without waiting.
+    public Tree appliedTree() {
+        return tree;
     }
 
     @Override
@@ -416,7 +441,8 @@ public final class LiveServerStats implements ServerStats {
         return ask(ignored -> true) != null;
     }
 
-    private <T> @Nullable T ask(Function<Replica, T> query) {
+    /// Runs `query` on the replica thread; null if that has stopped, or is busy for seconds.
+    public <T> @Nullable T ask(Function<Replica, T> query) {
         ReplicaAccess loop = replica;
         return loop == null ? null : loop.ask(query);
     }

@@ -125,6 +125,12 @@ public final class ReplicaLogger {
                 }
                 onRestored.accept(restored);
             }
+            case Effect.DigestMismatch(var zxid) -> {
+                measurements.count(Metric.DIGEST_MISMATCHES_COUNT);
+                if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
+                    LOG.warn("Digests are not matching: after txn {}, the tree differs from the leader's", zxid);
+                }
+            }
             case Effect.HandOverRefused(String reason) -> {
                 LOG.info("No handover of the leadership: {}", reason);
                 onHandOverRefused.accept(reason);

@@ -12,8 +12,9 @@ import java.util.TreeSet;
 /// @param formerMembers the voters that have had a leader's history since then
 /// @param memoryLimits in bytes
 /// @param birthMillis when the ensemble's history began; 0 if unknown
+/// @param lastBackupMillis when the latest backup was taken; 0 if none is known
 public record StoredRoster(
-        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
+        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis, long lastBackupMillis) {
     public static final StoredRoster EMPTY = new StoredRoster(0, Set.of(), Map.of(), 0);
 
     public StoredRoster {
@@ -21,11 +22,18 @@ public record StoredRoster(
         memoryLimits = Map.copyOf(memoryLimits);
     }
 
+    public StoredRoster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
+        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
+    }
+
     String text() {
         StringBuilder text = new StringBuilder("recoveredEpoch " + recoveredEpoch + "\nbirth " + birthMillis + "\n");
         new TreeSet<>(formerMembers).forEach(server -> text.append("member " + server.value() + "\n"));
         new TreeMap<>(memoryLimits)
                 .forEach((server, bytes) -> text.append("memoryLimit " + server.value() + " " + bytes + "\n"));
+        if (lastBackupMillis > 0) {
+            text.append("lastBackup " + lastBackupMillis + "\n");
+        }
         return text.toString();
     }
 
@@ -33,6 +41,7 @@ public record StoredRoster(
     static StoredRoster parse(String text) {
         long recoveredEpoch = 0;
         long birthMillis = 0;
+        long lastBackupMillis = 0;
         Set<ServerId> members = new TreeSet<>();
         Map<ServerId, Long> limits = new TreeMap<>();
         for (String line : text.lines().toList()) {
@@ -40,6 +49,7 @@ public record StoredRoster(
             switch (words[0]) {
                 case "recoveredEpoch" -> recoveredEpoch = number(words, 1);
                 case "birth" -> birthMillis = number(words, 1);
+                case "lastBackup" -> lastBackupMillis = number(words, 1);
                 case "member" -> members.add(new ServerId(number(words, 1)));
                 case "memoryLimit" -> limits.put(new ServerId(number(words, 1)), number(words, 2));
                 default -> {
@@ -47,7 +57,7 @@ public record StoredRoster(
                 }
             }
         }
-        return new StoredRoster(recoveredEpoch, members, limits, birthMillis);
+        return new StoredRoster(recoveredEpoch, members, limits, birthMillis, lastBackupMillis);
     }
 
     private static long number(String[] words, int index) {

@@ -51,6 +51,8 @@ public final class ConditionMonitor {
                         events::connectedPeers,
                         stats::observers,
                         membership.oracle() != null),
+                new RejoiningCheck(() -> stats.status().rejoining()),
+                new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees),
                 new DiskCheck(stats.diskCondition(), InstantSource.system()),
                 new CertificateCheck(
                         stats.certificates()::expiries,
@@ -60,6 +62,7 @@ public final class ConditionMonitor {
                 new BackupCheck(
                         stats::backupAgeSeconds,
                         () -> stats.config().monitoring().warnings().backup()),
+                new ClientCheck(new LiveClients(stats), System.nanoTime()),
                 new FlushCheck(stats.measurements(), System.nanoTime()),
                 new DigestMismatchCheck(stats.measurements()));
     }

@@ -54,7 +54,11 @@ final class EnsembleCheck implements ConditionCheck {
         List<ServerId> lagging = new ArrayList<>();
         List<ServerId> connected = connectedPeers.get();
         for (ServerId voter : votersOutOfSync(status)) {
-            (connected.contains(voter) || voter.equals(self) ? lagging : missing).add(voter);
+            if (!connected.contains(voter) && !voter.equals(self)) {
+                missing.add(voter);
+            } else if (!status.rejoining().servers().contains(voter)) {
+                lagging.add(voter);
+            }
         }
         observers.get().stream()
                 .filter(observer -> observer.queuedBytes() > MAX_QUEUED_BYTES && status.observes(observer.server()))
@@ -83,7 +87,7 @@ final class EnsembleCheck implements ConditionCheck {
                 status.readOnly()
                         ? Sentence.of("This server has no leader, so clients can only read: %s.", voters)
                         : Sentence.of("This server has no leader and serves no clients: %s.", voters),
-                Sentence.of(
+                status.rejoining().lacksQuorum() ? Sentence.of("Too many voters have lost their data: see quorate recover.") : Sentence.of(
                         "Start the missing servers, and check their election and quorum ports. If the majority is lost for good, run quorate recover on a survivor."));
     }
 

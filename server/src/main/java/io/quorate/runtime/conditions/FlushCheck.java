@@ -15,22 +15,19 @@ import java.util.concurrent.TimeUnit;
 /// Whether the flushes of the last minute were slow. A single slow flush is not a condition.
 final class FlushCheck implements ConditionCheck {
     private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long SLOW_MEAN_MILLIS = 100;
-
-    /// The mean of fewer flushes says little.
-    private static final int MIN_FLUSHES = 20;
-
+    private static final long SLOW_MICROS = TimeUnit.MILLISECONDS.toMicros(100);
+    private static final int MIN_SLOW = 10;
     private static final int MIN_ABOVE_THRESHOLD = 3;
 
     private final Measurements measurements;
     private final Deque<Totals> window = new ArrayDeque<>();
     private volatile List<Condition> found = List.of();
 
-    private record Totals(long nanos, long flushes, long micros, long aboveThreshold) {}
+    private record Totals(long nanos, long flushes, long micros, long slow, long aboveThreshold) {}
 
     FlushCheck(Measurements measurements, long nanos) {
         this.measurements = measurements;
-        window.add(new Totals(nanos, 0, 0, 0));
+        window.add(new Totals(nanos, 0, 0, 0, 0));
     }
 
     @Override
@@ -42,7 +39,7 @@ final class FlushCheck implements ConditionCheck {
     public void sample(long nanos) {
         Distribution times = measurements.distributionOf(Metric.FSYNCTIME);
         Totals now = new Totals(
-                nanos, times.count(), times.sum(), measurements.countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT));
+                nanos, times.count(), times.sum(), times.count() - times.countUpTo(SLOW_MICROS), measurements.countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT));
         if (now.flushes() < window.getLast().flushes()) {
             // `srst` has reset the totals.
             window.clear();
@@ -55,8 +52,8 @@ final class FlushCheck implements ConditionCheck {
         long flushes = now.flushes() - first.flushes();
         long meanMillis = TimeUnit.MICROSECONDS.toMillis((now.micros() - first.micros()) / Math.max(1, flushes));
         long aboveThreshold = now.aboveThreshold() - first.aboveThreshold();
-        boolean slow =
-                aboveThreshold >= MIN_ABOVE_THRESHOLD || (flushes >= MIN_FLUSHES && meanMillis >= SLOW_MEAN_MILLIS);
+        long slowFlushes = now.slow() - first.slow();
+        boolean slow = aboveThreshold >= MIN_ABOVE_THRESHOLD || (slowFlushes >= MIN_SLOW && slowFlushes * 2 >= flushes);
         found = slow ? List.of(slowFlushes(flushes, meanMillis, aboveThreshold)) : List.of();
     }
 

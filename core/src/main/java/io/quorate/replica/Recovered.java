@@ -1,8 +1,8 @@
 package io.quorate.replica;
 
-import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.Map;

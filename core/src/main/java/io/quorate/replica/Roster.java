@@ -15,7 +15,11 @@ import java.util.TreeSet;
 /// @param birthMillis when the first leader of this history was elected, since 1970; 0 if unknown
 /// @param lastBackupMillis when the latest backup was taken, since 1970; 0 if none is known
 public record Roster(
-        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis, long lastBackupMillis) {
+        long recoveredEpoch,
+        Set<ServerId> formerMembers,
+        Map<ServerId, Long> memoryLimits,
+        long birthMillis,
+        long lastBackupMillis) {
     public static final Roster EMPTY = new Roster(0, Set.of(), Map.of());
 
     public Roster {
@@ -27,7 +31,8 @@ public record Roster(
         this(recoveredEpoch, formerMembers, memoryLimits, 0);
     }
 
-    public Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
+    public Roster(
+            long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
         this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
     }
 }

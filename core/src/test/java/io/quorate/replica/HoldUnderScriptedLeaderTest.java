@@ -374,7 +374,8 @@ class HoldUnderScriptedLeaderTest {
         leader.commit(TxnCodec.toLogged(next.header(), next.txn(), right));
 
         assertThat(ensemble.explanations(1)).contains("the tree differs");
-        assertThat(ensemble.reportsOf(1, Effect.DigestMismatch.class)).containsExactly(new Effect.DigestMismatch(next.zxid()));
+        assertThat(ensemble.reportsOf(1, Effect.DigestMismatch.class))
+                .containsExactly(new Effect.DigestMismatch(next.zxid()));
         assertThat(client.isConnected()).isFalse();
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.runtime;
 
-import io.quorate.metrics.Metric;
 import io.quorate.admin.RecentEvents;
 import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
 import io.quorate.replica.Audit;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;

@@ -1,9 +1,11 @@
 package io.quorate.doctor;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ConditionQuery;
 import io.quorate.command.Sentences;
 import io.quorate.doctor.checks.ByteSize;
 import io.quorate.doctor.checks.ClockCheck;
+import io.quorate.doctor.checks.ConditionFindings;
 import io.quorate.doctor.checks.ConfigurationCheck;
 import io.quorate.doctor.checks.DataFiles;
 import io.quorate.doctor.checks.DirectoryCheck;
@@ -78,8 +80,11 @@ final class Doctor {
         }
         if (!addresses.isEmpty()) {
             List<RunningServer> servers =
-                    ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations);
+                    ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations).stream()
+                            .map(new ConditionQuery(probe)::ask)
+                            .toList();
             RunningEnsembleCheck.check(servers, configurations, findings);
+            servers.forEach(server -> ConditionFindings.add(server, findings));
             VulnerabilityCheck.check(servers, ZooKeeperVulnerabilities.read(), findings);
             ClockCheck.check(servers, configurations, findings);
             servers.forEach(server -> summary.add(server.name() + ": "

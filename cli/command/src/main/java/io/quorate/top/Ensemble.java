@@ -1,6 +1,9 @@
 package io.quorate.top;
 
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ConditionQuery;
 import io.quorate.probe.RunningServer;
 import io.quorate.top.ObservedServer.Health;
 import java.time.LocalTime;
@@ -12,6 +15,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +30,7 @@ final class Ensemble {
 
     private final List<ObservedServer> servers;
     private final Map<ObservedServer, Health> seen = new HashMap<>();
+    private final Map<ServerAddress, List<String>> seenKinds = new HashMap<>();
     private final Deque<Event> events = new ArrayDeque<>();
     private @Nullable ObservedServer leader;
     private @Nullable Event newLeader;
@@ -55,6 +60,34 @@ final class Ensemble {
     void replied(RunningServer reply, long nanos, LocalTime time) {
         server(reply.address()).replied(reply, nanos);
         observe(nanos, time);
+        if (ConditionQuery.wereReported(reply)) {
+            recordConditions(reply, nanos, time);
+        }
+    }
+
+    private void recordConditions(RunningServer reply, long nanos, LocalTime time) {
+        List<Condition> now = ConditionQuery.of(reply);
+        List<String> kinds = now.stream().map(Condition::kind).toList();
+        List<String> before = Objects.requireNonNullElse(seenKinds.put(reply.address(), kinds), List.of());
+        before.stream()
+                .filter(kind -> !kinds.contains(kind))
+                .forEach(kind -> record(new Event(time, nanos, reply.name() + ": " + kind + " has ended")));
+        now.stream()
+                .filter(condition -> !before.contains(condition.kind()))
+                .forEach(condition -> record(
+                        new Event(time, nanos, reply.name() + ": " + condition.kind() + ": " + condition.sentence())));
+    }
+
+    /// What the servers report about themselves, the most severe first.
+    List<SharedCondition> conditions(long nanos) {
+        return SharedCondition.of(replies(nanos));
+    }
+
+    private List<RunningServer> replies(long nanos) {
+        return servers.stream()
+                .map(server -> server.replies(nanos))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /// Notes what has changed; to be called from time to time, as a server that stops replying sends nothing.
@@ -96,7 +129,9 @@ final class Ensemble {
     }
 
     boolean isLagging(ObservedServer server, long nanos) {
-        return server.current(nanos) != null
+        Reading now = server.current(nanos);
+        return now != null
+                && !ConditionQuery.coversLagOf(now.server(), replies(nanos))
                 && servers.stream()
                         .anyMatch(other -> other != server && other.current(nanos) != null && server.lagsBehind(other));
     }
@@ -123,11 +158,12 @@ final class Ensemble {
         for (ObservedServer server : servers) {
             notice(server, nanos, notices);
         }
+        conditions(nanos).forEach(condition -> notices.add(condition.notice()));
         if (newLeader != null && nanos - newLeader.nanos() < NEW_LEADER_NOTICE_NANOS) {
             String since = ClockTime.text(newLeader.time());
             notices.add(new Notice(Tone.WARNING, "NEW LEADER " + since + ": " + newLeader.text()));
         }
-        if (notices.isEmpty()) {
+        if (notices.stream().allMatch(notice -> notice.tone() == Tone.PLAIN)) {
             notices.add(new Notice(
                     Tone.GOOD, "OK: " + serving + " of " + servers.size() + " servers serve" + leaderText(nanos)));
         }
@@ -140,7 +176,12 @@ final class Ensemble {
             case REFUSED -> notices.add(new Notice(Tone.WARNING, "REFUSED " + server.name()));
             case DOWN -> notices.add(new Notice(Tone.ALERT, "DOWN " + server.name()));
             case NO_REPLY -> notices.add(new Notice(Tone.ALERT, "NO REPLY " + server.name()));
-            case NOT_SERVING -> notices.add(new Notice(Tone.WARNING, "LOOKING FOR A LEADER " + server.name()));
+            case NOT_SERVING -> {
+                RunningServer replies = server.replies(nanos);
+                if (replies == null || !ConditionQuery.reports(replies, ConditionKind.NOT_SERVING)) {
+                    notices.add(new Notice(Tone.WARNING, "LOOKING FOR A LEADER " + server.name()));
+                }
+            }
             case ASKED -> {
                 // The state will be known soon.
             }

@@ -11,7 +11,7 @@ final class HelpText {
             "Up Down PgUp PgDn Home End   select a row",
             "Enter                        details of the server or session",
             "Esc                          back",
-            "s  p  e                      sessions, busy paths, events",
+            "s  p  e  c                   sessions, busy paths, events, conditions",
             "< >  or  Left Right          sort by another column",
             "r                            reverse the order",
             "/                            show only rows that contain a text",
@@ -22,10 +22,13 @@ final class HelpText {
     private HelpText() {}
 
     /// As many keys as fit.
-    static String footer(View view, int width) {
+    static String footer(View view, boolean hasConditions, int width) {
         List<String> keys = new ArrayList<>(List.of("? help", "q quit"));
         if (view != View.SERVERS) {
             keys.add("Esc back");
+        }
+        if (hasConditions && view != View.CONDITIONS) {
+            keys.add("c conditions");
         }
         if (view == View.SERVERS || view == View.SESSIONS || view == View.SERVER) {
             keys.add("Enter details");

@@ -132,6 +132,13 @@ final class ObservedServer {
         return health(nanos) == Health.SERVING ? last : null;
     }
 
+    /// The last replies, also of a server that serves no clients; null if it no longer replies.
+    @Nullable
+    RunningServer replies(long nanos) {
+        Health health = health(nanos);
+        return last != null && (health == Health.SERVING || health == Health.NOT_SERVING) ? last.server() : null;
+    }
+
     /// Why there are no numbers; empty if there are.
     String reason(long nanos) {
         return switch (health(nanos)) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The four-letter words to send.
 ///
-/// @param words sent in addition to `srvr` and `mntr`
+/// @param words sent in addition to `srvr`, `mntr` and `cond`
 /// @param only the server that is sent these words; null for all servers
 /// @param paused if true, only words that have never been sent are sent
 record PollPlan(

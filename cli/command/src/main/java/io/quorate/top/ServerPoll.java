@@ -1,6 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ConditionQuery;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
@@ -26,6 +27,7 @@ final class ServerPoll implements AutoCloseable {
     private static final String ONLY_QUORATE = "hotp";
 
     private final Probe probe;
+    private final ConditionQuery conditions;
     private final List<Poller> askers;
     private volatile PollPlan plan;
 
@@ -42,6 +44,7 @@ final class ServerPoll implements AutoCloseable {
     ServerPoll(List<ServerAddress> addresses, Probe probe, PollPlan plan, Listener listener) {
         this.probe = probe;
         this.plan = plan;
+        conditions = new ConditionQuery(probe);
         askers = addresses.stream()
                 .distinct()
                 .map(address -> new Poller(address, listener))
@@ -122,7 +125,8 @@ final class ServerPoll implements AutoCloseable {
                     server = server.with("mntr", reply.text());
                 }
             }
-            listener.replied(server, System.nanoTime());
+            long repliedNanos = System.nanoTime();
+            listener.replied(conditions.ask(server), repliedNanos);
             return server.isServing();
         }
 

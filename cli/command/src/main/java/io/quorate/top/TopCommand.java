@@ -3,6 +3,7 @@ package io.quorate.top;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
+import io.quorate.command.ConditionQuery;
 import io.quorate.command.ServerOption;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
@@ -80,10 +81,12 @@ public final class TopCommand implements Callable<Integer> {
     }
 
     private void printSamples(List<ServerAddress> addresses, Probe probe, int delay) throws InterruptedException {
+        ConditionQuery conditions = new ConditionQuery(probe);
         EnsembleSample before = null;
         for (int i = 1; count <= 0 || i <= count; i++) {
             List<RunningServer> replies = RunningServer.ask(addresses, probe);
-            EnsembleSample now = new EnsembleSample(System.nanoTime(), replies);
+            EnsembleSample now = new EnsembleSample(
+                    System.nanoTime(), replies.stream().map(conditions::ask).toList());
             print(now, before);
             before = now;
             if (i != count) {
@@ -98,6 +101,7 @@ public final class TopCommand implements Callable<Integer> {
         now.lines(before).forEach(out::println);
         HotPathTable.lines(now.servers()).forEach(out::println);
         RunningServer.refusals(now.servers()).forEach(out::println);
+        SharedCondition.of(now.servers()).forEach(condition -> out.println(condition.line()));
         out.println();
         out.flush();
     }

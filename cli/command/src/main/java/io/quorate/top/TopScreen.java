@@ -35,6 +35,9 @@ final class TopScreen {
     private boolean paused;
     private boolean ended;
 
+    /// Of the last screen that was drawn.
+    private int width;
+
     /// While paused, the time at which it began.
     private long pausedNanos;
 
@@ -96,6 +99,7 @@ final class TopScreen {
             case "s" -> view = View.SESSIONS;
             case "p" -> view = View.PATHS;
             case "e" -> view = View.EVENTS;
+            case "c" -> view = View.CONDITIONS;
             case "r" -> cursor().reverse();
             case "<" -> cursor().sortNext(table, -1);
             case ">" -> cursor().sortNext(table, 1);
@@ -155,6 +159,7 @@ final class TopScreen {
             case SESSION -> SessionRows.paths(ensemble.servers(), session);
             case PATHS -> PathRows.of(ensemble, nanos);
             case EVENTS -> events();
+            case CONDITIONS -> ConditionRows.of(ensemble.conditions(nanos), width);
             case HELP -> new Table(List.of(), List.of(), "");
         };
     }
@@ -175,6 +180,7 @@ final class TopScreen {
 
     /// Exactly `height` lines, none wider than `width`.
     List<AttributedString> lines(int width, int height, long nanos, LocalTime time) {
+        this.width = width;
         long now = now(nanos);
         List<AttributedString> lines = new ArrayList<>();
         lines.add(line(Tone.TITLE, header(now, time), width));
@@ -192,7 +198,10 @@ final class TopScreen {
         List<AttributedString> all = new ArrayList<>(lines.subList(0, Math.clamp(height - 1, 0, lines.size())));
         all.add(
                 prompt == null
-                        ? line(Tone.FAINT, HelpText.footer(view, width), width)
+                        ? line(
+                                Tone.FAINT,
+                                HelpText.footer(view, !ensemble.conditions(now).isEmpty(), width),
+                                width)
                         : line(Tone.TITLE, prompt.line(), width));
         return all;
     }
@@ -206,6 +215,7 @@ final class TopScreen {
             case SESSION -> "session " + session;
             case PATHS -> "busy paths";
             case EVENTS -> "events";
+            case CONDITIONS -> "conditions";
             case HELP -> "keys";
         };
         return "quorate top  " + ClockTime.text(time) + "  " + (paused ? "PAUSED" : "every " + delaySeconds + " s")

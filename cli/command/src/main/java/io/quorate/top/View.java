@@ -10,6 +10,7 @@ enum View {
     SESSION,
     PATHS,
     EVENTS,
+    CONDITIONS,
     HELP;
 
     /// The title of the column that the rows are sorted by at first; empty for the order of the table.
@@ -17,13 +18,13 @@ enum View {
         return this == SESSIONS ? "req/s" : "";
     }
 
-    /// The four-letter words that the view needs besides `srvr` and `mntr`.
+    /// The four-letter words that the view needs besides `srvr`, `mntr` and `cond`.
     Set<String> words() {
         return switch (this) {
             case SERVERS, PATHS -> Set.of("hotp");
             case SERVER -> Set.of("cons", "dump", "wchc", "envi");
             case SESSIONS, SESSION -> Set.of("cons", "dump", "wchc");
-            case EVENTS, HELP -> Set.of();
+            case EVENTS, CONDITIONS, HELP -> Set.of();
         };
     }
 }

@@ -1,22 +1,22 @@
 package io.quorate.backup;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.List;
-import io.quorate.command.ServerList;
-import io.quorate.probe.RunningServer;
-import io.quorate.probe.Probe;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.ServerList;
 import io.quorate.command.ThreeServers;
 import io.quorate.model.Zxid;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import io.quorate.tree.Tree;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -98,7 +98,7 @@ final class BackupOfEnsembleTest {
             while (Tool.backup(archive(), "--config", servers.config(2)).exitCode() != 0) {
                 // The other two may be electing a leader.
                 LockSupport.parkNanos(POLL_NANOS);
-assertThat(Thread.currentThread().isInterrupted()).isFalse();
+                assertThat(Thread.currentThread().isInterrupted()).isFalse();
             }
             awaitKnownBy(2, servers);
             servers.stop();
@@ -109,7 +109,7 @@ assertThat(Thread.currentThread().isInterrupted()).isFalse();
     private static void awaitKnownBy(int count, ThreeServers servers) throws Exception {
         while (ages(servers).stream().filter(age -> age >= 0).count() < count) {
             LockSupport.parkNanos(POLL_NANOS);
-assertThat(Thread.currentThread().isInterrupted()).isFalse();
+            assertThat(Thread.currentThread().isInterrupted()).isFalse();
         }
     }
 

@@ -2,7 +2,13 @@ package io.quorate.top;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.Fields;
+import io.quorate.admin.Json;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
+import io.quorate.model.Sentence;
 import io.quorate.probe.Refusal;
 import io.quorate.probe.RunningServer;
 import java.time.LocalTime;
@@ -11,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +168,45 @@ final class TopScreenTest {
         assertThat(line("QUEUE FULL")).isEqualTo("QUEUE FULL zk2:2181");
         assertThat(line("LAG")).isEqualTo("LAG zk2:2181");
         assertThat(line("zk2")).startsWith("zk2:2181  LAGGING").contains("140", "1,000");
+    }
+
+    private void reports(int server, String mode, long zxid, Condition... conditions) {
+        String reply = Json.of(new Fields()
+                .with(
+                        ConditionJson.LIST,
+                        Stream.of(conditions).map(ConditionJson::translatable).toList()));
+        replies(server, Map.of("srvr", "Zxid: " + zxid + "\nMode: " + mode + "\n", "cond", reply), "");
+    }
+
+    @Test
+    void conditionsReplaceTheOwnCheckForLagAndHaveAView() {
+        Condition lag = ConditionKind.SERVER_LAGGING.with(Sentence.of("Server 2 lags."), Sentence.of("Look there."));
+        for (int round = 1; round <= 3; round++) {
+            nanos += 2 * SECOND;
+            reports(1, "leader", round * 100L, lag);
+            reports(2, "follower", 10);
+            reports(3, "follower", round * 100L, lag);
+        }
+
+        assertThat(line("LAG") + line("OK")).isEmpty();
+        assertThat(lines(79, 24)).containsOnlyOnce("SERVER LAGGING: Server 2 lags.");
+        assertThat(line("? help")).contains("c conditions");
+        type("c");
+        assertThat(lines(79, 24))
+                .containsSequence(
+                        "WARNING server_lagging on zk1:2181, zk3:2181", "  Server 2 lags.", "  -> Look there.");
+        reports(1, "leader", 300);
+        type("e");
+        assertThat(line("12:00:06")).endsWith("zk1:2181: server_lagging has ended");
+    }
+
+    @Test
+    void aNoteLeavesTheEnsembleOk() {
+        threeServers();
+        reports(2, "follower", 100, ConditionKind.CLIENT_LOAD.with(Sentence.of("Busy."), Sentence.of("Look.")));
+
+        assertThat(lines(79, 24))
+                .containsSequence("OK: 3 of 3 servers serve, leader zk1:2181", "CLIENT LOAD zk2:2181: Busy.");
     }
 
     @Test

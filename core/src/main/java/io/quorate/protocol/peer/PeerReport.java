@@ -23,7 +23,12 @@ import java.util.List;
 /// @param lastBackupMillis when the latest backup that the sender knows of was taken, since 1970; 0 for none
 /// @param formerMembers the voters that are known to have had a leader's history since that recovery
 public record PeerReport(
-        boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, long lastBackupMillis, List<ServerId> formerMembers) {
+        boolean rejoining,
+        long recoveredEpoch,
+        long birthMillis,
+        long memoryLimitBytes,
+        long lastBackupMillis,
+        List<ServerId> formerMembers) {
     public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
 
     private static final long MARKER = 0x51756f7261746534L;
@@ -63,6 +68,7 @@ public record PeerReport(
         for (int left = in.readCount(Long.BYTES); left > 0; left--) {
             formerMembers.add(new ServerId(in.readLong()));
         }
-        return new PeerReport(rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
+        return new PeerReport(
+                rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.replica.clients;
 
-import java.util.LinkedHashMap;
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.Identity;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,8 @@ final class ConnectedClients {
 
     Map<SessionId, Integer> watchCounts() {
         Map<SessionId, Integer> counts = new LinkedHashMap<>();
-        byConnection.forEach((connection, client) -> counts.put(client.session(), watches.pathCountOf(connection.value())));
+        byConnection.forEach(
+                (connection, client) -> counts.put(client.session(), watches.pathCountOf(connection.value())));
         return counts;
     }
 

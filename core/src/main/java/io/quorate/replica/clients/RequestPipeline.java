@@ -1,6 +1,5 @@
 package io.quorate.replica.clients;
 
-import java.util.Map;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -31,6 +30,7 @@ import io.quorate.tree.Applied;
 import io.quorate.watch.Watches;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

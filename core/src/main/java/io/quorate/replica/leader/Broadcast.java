@@ -1,6 +1,5 @@
 package io.quorate.replica.leader;
 
-import io.quorate.replica.state.Standing;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
@@ -32,6 +31,7 @@ import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.Standing;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Tree;

@@ -1,8 +1,8 @@
 package io.quorate.replica.learner;
 
-import io.quorate.replica.Effect;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
+import io.quorate.replica.Effect;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.tree.Tree;

@@ -93,7 +93,8 @@ final class ClientCheck implements ConditionCheck {
                                 Amounts.count(shares.total() * 1000 / millis),
                                 Amounts.percent(Shares.sum(heavy), shares.total()),
                                 number(heavy)),
-                        Sentence.of("If that is not intended, look for polling or a retry loop. quorate top shows the busy paths."))
+                        Sentence.of(
+                                "If that is not intended, look for polling or a retry loop. quorate top shows the busy paths."))
                 .withDetail(names(heavy));
     }
 
@@ -108,8 +109,11 @@ final class ClientCheck implements ConditionCheck {
                 .with(
                         Sentence.of(
                                 "Of this server's %s watches, %s belong to %s.",
-                                Amounts.count(shares.total()), Amounts.percent(Shares.sum(heavy), shares.total()), number(heavy)),
-                        Sentence.of("If that is not intended, look for watches that are never removed. One recursive watch can replace many."))
+                                Amounts.count(shares.total()),
+                                Amounts.percent(Shares.sum(heavy), shares.total()),
+                                number(heavy)),
+                        Sentence.of(
+                                "If that is not intended, look for watches that are never removed. One recursive watch can replace many."))
                 .withDetail(names(heavy));
     }
 
@@ -124,8 +128,11 @@ final class ClientCheck implements ConditionCheck {
                 .with(
                         Sentence.of(
                                 "Of the ensemble's %s ephemeral znodes, %s belong to %s.",
-                                Amounts.count(shares.total()), Amounts.percent(Shares.sum(heavy), shares.total()), number(heavy)),
-                        Sentence.of("If that is not intended, look for znodes that are never deleted. They are all deleted at once when their session ends."))
+                                Amounts.count(shares.total()),
+                                Amounts.percent(Shares.sum(heavy), shares.total()),
+                                number(heavy)),
+                        Sentence.of(
+                                "If that is not intended, look for znodes that are never deleted. They are all deleted at once when their session ends."))
                 .withDetail(names(heavy));
     }
 

@@ -87,8 +87,10 @@ final class EnsembleCheck implements ConditionCheck {
                 status.readOnly()
                         ? Sentence.of("This server has no leader, so clients can only read: %s.", voters)
                         : Sentence.of("This server has no leader and serves no clients: %s.", voters),
-                status.rejoining().lacksQuorum() ? Sentence.of("Too many voters have lost their data: see quorate recover.") : Sentence.of(
-                        "Start the missing servers, and check their election and quorum ports. If the majority is lost for good, run quorate recover on a survivor."));
+                status.rejoining().lacksQuorum()
+                        ? Sentence.of("Too many voters have lost their data: see quorate recover.")
+                        : Sentence.of(
+                                "Start the missing servers, and check their election and quorum ports. If the majority is lost for good, run quorate recover on a survivor."));
     }
 
     /// With an oracle, one of two voters can go on alone.

@@ -39,7 +39,11 @@ final class FlushCheck implements ConditionCheck {
     public void sample(long nanos) {
         Distribution times = measurements.distributionOf(Metric.FSYNCTIME);
         Totals now = new Totals(
-                nanos, times.count(), times.sum(), times.count() - times.countUpTo(SLOW_MICROS), measurements.countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT));
+                nanos,
+                times.count(),
+                times.sum(),
+                times.count() - times.countUpTo(SLOW_MICROS),
+                measurements.countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT));
         if (now.flushes() < window.getLast().flushes()) {
             // `srst` has reset the totals.
             window.clear();

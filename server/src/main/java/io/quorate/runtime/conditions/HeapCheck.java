@@ -33,12 +33,17 @@ final class HeapCheck implements ConditionCheck {
         boolean clientsAreLow = clients.limitBytes() > 0 && clients.usedBytes() >= clients.limitBytes() * share;
         wasLow = treeIsLow || clientsAreLow;
         if (use.full()) {
-            return List.of(ofTree(ConditionKind.HEAP_FULL, Sentence.of("Writes that add data are rejected: the tree takes %s.", amount(use)), use));
+            return List.of(ofTree(
+                    ConditionKind.HEAP_FULL,
+                    Sentence.of("Writes that add data are rejected: the tree takes %s.", amount(use)),
+                    use));
         }
         if (clients.isFull()) {
             return List.of(ofClients(
                     ConditionKind.HEAP_FULL,
-                    Sentence.of("New watches and credentials are rejected: on this server they take %s.", amount(clients.usedBytes(), clients.limitBytes()))));
+                    Sentence.of(
+                            "New watches and credentials are rejected: on this server they take %s.",
+                            amount(clients.usedBytes(), clients.limitBytes()))));
         }
         if (treeIsLow) {
             return List.of(ofTree(ConditionKind.HEAP_LOW, Sentence.of("The tree takes %s.", amount(use)), use));
@@ -46,7 +51,9 @@ final class HeapCheck implements ConditionCheck {
         if (clientsAreLow) {
             return List.of(ofClients(
                     ConditionKind.HEAP_LOW,
-                    Sentence.of("Watches and credentials on this server take %s.", amount(clients.usedBytes(), clients.limitBytes()))));
+                    Sentence.of(
+                            "Watches and credentials on this server take %s.",
+                            amount(clients.usedBytes(), clients.limitBytes()))));
         }
         return List.of();
     }
@@ -57,7 +64,9 @@ final class HeapCheck implements ConditionCheck {
                 sentence,
                 limiting == null
                         ? Sentence.of("Delete znodes, or raise ZK_SERVER_HEAP.")
-                        : Sentence.of("Delete znodes, or raise ZK_SERVER_HEAP on every server. Server %s has the smallest limit.", limiting));
+                        : Sentence.of(
+                                "Delete znodes, or raise ZK_SERVER_HEAP on every server. Server %s has the smallest limit.",
+                                limiting));
         List<String> subtrees = grown.get().stream()
                 .map(subtree -> subtree.path() + " (" + Amounts.bytes(subtree.bytes()) + ")")
                 .toList();
@@ -67,7 +76,8 @@ final class HeapCheck implements ConditionCheck {
     }
 
     private static Condition ofClients(ConditionKind kind, Sentence sentence) {
-        return kind.with(sentence, Sentence.of("Close the sessions that have the most watches, or raise ZK_SERVER_HEAP."));
+        return kind.with(
+                sentence, Sentence.of("Close the sessions that have the most watches, or raise ZK_SERVER_HEAP."));
     }
 
     private static Sentence amount(MemoryUse use) {

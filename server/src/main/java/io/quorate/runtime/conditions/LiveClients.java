@@ -20,7 +20,9 @@ final class LiveClients implements ClientCheck.Clients {
 
     @Override
     public long requests() {
-        return stats.latencies().values().stream().mapToLong(Distribution::count).sum();
+        return stats.latencies().values().stream()
+                .mapToLong(Distribution::count)
+                .sum();
     }
 
     @Override
@@ -31,7 +33,8 @@ final class LiveClients implements ClientCheck.Clients {
     /// Only this asks the replica. It gives up if the replica is busy for seconds.
     @Override
     public void watches(int minTotal, ObjLongConsumer<SessionId> visitor) {
-        if (stats.status().counts().watches() >= minTotal && !stats.diskCondition().isStalled()) {
+        if (stats.status().counts().watches() >= minTotal
+                && !stats.diskCondition().isStalled()) {
             Map<SessionId, Integer> counts = stats.ask(Replica::watchCounts);
             if (counts != null) {
                 counts.forEach(visitor::accept);
@@ -43,7 +46,9 @@ final class LiveClients implements ClientCheck.Clients {
     public void ephemerals(int minTotal, ObjLongConsumer<SessionId> visitor) {
         Tree tree = stats.appliedTree();
         if (tree.ephemeralCount() >= minTotal) {
-            tree.ephemeralOwners().forEach(owner -> visitor.accept(owner, tree.ephemeralsOf(owner).size()));
+            tree.ephemeralOwners()
+                    .forEach(owner ->
+                            visitor.accept(owner, tree.ephemeralsOf(owner).size()));
         }
     }
 }

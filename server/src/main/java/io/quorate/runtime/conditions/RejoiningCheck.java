@@ -21,12 +21,13 @@ final class RejoiningCheck implements ConditionCheck {
     public List<Condition> evaluate() {
         Rejoining now = state.get();
         if (now.lacksQuorum()) {
-            return List.of(ConditionKind.REJOINING_WITHOUT_QUORUM.with(
-                    Sentence.of(
-                            "No leader can be elected: without the voters that have lost their data (%s), there is no quorum.",
-                            Amounts.list(now.servers())),
-                    Sentence.of(
-                            "Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.")));
+            return List.of(
+                    ConditionKind.REJOINING_WITHOUT_QUORUM.with(
+                            Sentence.of(
+                                    "No leader can be elected: without the voters that have lost their data (%s), there is no quorum.",
+                                    Amounts.list(now.servers())),
+                            Sentence.of(
+                                    "Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.")));
         }
         Sentence sentence = switch (now.reason()) {
             case EMPTY -> Sentence.of("This server has lost its data, and is rejoining.");
@@ -34,15 +35,19 @@ final class RejoiningCheck implements ConditionCheck {
             case SUPERSEDED -> Sentence.of("This server has data from before a recovery, and is rejoining.");
             case NONE ->
                 now.servers().size() == 1
-                        ? Sentence.of("Server %s has lost its data, and is rejoining.", now.servers().getFirst())
-                        : Sentence.of("Servers %s have lost their data, and are rejoining.", Amounts.list(now.servers()));
+                        ? Sentence.of(
+                                "Server %s has lost its data, and is rejoining.",
+                                now.servers().getFirst())
+                        : Sentence.of(
+                                "Servers %s have lost their data, and are rejoining.", Amounts.list(now.servers()));
         };
         if (now.reason() == Rejoin.NONE && now.servers().isEmpty()) {
             return List.of();
         }
-        return List.of(ConditionKind.REJOINING.with(
-                sentence,
-                Sentence.of(
-                        "Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader's data.")));
+        return List.of(
+                ConditionKind.REJOINING.with(
+                        sentence,
+                        Sentence.of(
+                                "Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader's data.")));
     }
 }

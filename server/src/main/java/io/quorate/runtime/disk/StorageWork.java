@@ -91,7 +91,11 @@ public final class StorageWork {
                 new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
                 directory.peerTxnLimits().read(),
                 new Roster(
-                        roster.recoveredEpoch(), roster.formerMembers(), roster.memoryLimits(), roster.birthMillis(), roster.lastBackupMillis()));
+                        roster.recoveredEpoch(),
+                        roster.formerMembers(),
+                        roster.memoryLimits(),
+                        roster.birthMillis(),
+                        roster.lastBackupMillis()));
     }
 
     private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {
@@ -149,7 +153,11 @@ public final class StorageWork {
                 directory.peerTxnLimits().write(bytes);
             case Effect.SaveRoster(Roster roster) ->
                 directory.saveRoster(new StoredRoster(
-                        roster.recoveredEpoch(), roster.formerMembers(), roster.memoryLimits(), roster.birthMillis(), roster.lastBackupMillis()));
+                        roster.recoveredEpoch(),
+                        roster.formerMembers(),
+                        roster.memoryLimits(),
+                        roster.birthMillis(),
+                        roster.lastBackupMillis()));
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {

@@ -14,7 +14,11 @@ import java.util.TreeSet;
 /// @param birthMillis when the ensemble's history began; 0 if unknown
 /// @param lastBackupMillis when the latest backup was taken; 0 if none is known
 public record StoredRoster(
-        long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis, long lastBackupMillis) {
+        long recoveredEpoch,
+        Set<ServerId> formerMembers,
+        Map<ServerId, Long> memoryLimits,
+        long birthMillis,
+        long lastBackupMillis) {
     public static final StoredRoster EMPTY = new StoredRoster(0, Set.of(), Map.of(), 0);
 
     public StoredRoster {
@@ -22,7 +26,8 @@ public record StoredRoster(
         memoryLimits = Map.copyOf(memoryLimits);
     }
 
-    public StoredRoster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
+    public StoredRoster(
+            long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
         this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
     }
 

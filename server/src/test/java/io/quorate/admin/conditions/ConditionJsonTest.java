@@ -21,7 +21,11 @@ final class ConditionJsonTest {
 
     private static String reply(Condition... conditions) {
         return Json.of(new Fields()
-                .with(ConditionJson.LIST, List.of(conditions).stream().map(ConditionJson::translatable).toList()));
+                .with(
+                        ConditionJson.LIST,
+                        List.of(conditions).stream()
+                                .map(ConditionJson::translatable)
+                                .toList()));
     }
 
     @Test
@@ -31,7 +35,8 @@ final class ConditionJsonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "cond is not executed because it is not in the whitelist.\n", "[]", "{\"conditions\": [1]}"})
+    @ValueSource(
+            strings = {"", "cond is not executed because it is not in the whitelist.\n", "[]", "{\"conditions\": [1]}"})
     void otherRepliesAreNoList(String reply) {
         assertThat(ConditionJson.parse(reply)).isEmpty();
     }
@@ -47,6 +52,7 @@ final class ConditionJsonTest {
     @ParameterizedTest
     @ValueSource(strings = {"%s", "%999999999s", "%d", "%"})
     void aTemplateThatCannotBeFormattedIsRejected(String text) {
-        assertThat(ConditionJson.parse(reply(OF_A_LATER_RELEASE).replace("Act.", text))).isEmpty();
+        assertThat(ConditionJson.parse(reply(OF_A_LATER_RELEASE).replace("Act.", text)))
+                .isEmpty();
     }
 }

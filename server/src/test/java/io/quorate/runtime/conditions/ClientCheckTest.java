@@ -49,14 +49,30 @@ final class ClientCheckTest {
             0);
 
     private static void visit(long[] amounts, ObjLongConsumer<SessionId> visitor) {
-        IntStream.range(0, amounts.length).forEach(client -> visitor.accept(new SessionId(client + 1), amounts[client]));
+        IntStream.range(0, amounts.length)
+                .forEach(client -> visitor.accept(new SessionId(client + 1), amounts[client]));
     }
 
     private static Connections.Row row(int client, long received) {
         InetSocketAddress remote = InetSocketAddress.createUnresolved("app" + client, 1);
         var latency = new Connections.Latency(0, 0, 0);
         return new Connections.Row(
-                remote, new SessionId(client + 1), 0, true, 0, received, 0, 0, 0, null, 0, Zxid.ZERO, 0, 0, latency, false);
+                remote,
+                new SessionId(client + 1),
+                0,
+                true,
+                0,
+                received,
+                0,
+                0,
+                0,
+                null,
+                0,
+                Zxid.ZERO,
+                0,
+                0,
+                latency,
+                false);
     }
 
     private List<String> at(long seconds, long... receivedSoFar) {

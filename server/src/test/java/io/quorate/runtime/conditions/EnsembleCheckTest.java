@@ -44,7 +44,9 @@ final class EnsembleCheckTest {
                 ConfigLines.parse(members + "version=0"),
                 any.pastDigests(),
                 false,
-                inSync, Rejoining.NONE, any.memory());
+                inSync,
+                Rejoining.NONE,
+                any.memory());
         return sentences(new EnsembleCheck(new ServerId(1), () -> status, () -> connected, List::of, false).evaluate());
     }
 

@@ -1,9 +1,5 @@
 package io.quorate.runtime.conditions;
 
-import java.util.stream.LongStream;
-import java.util.concurrent.atomic.AtomicLong;
-import io.quorate.model.SubtreeGrowth;
-import io.quorate.replica.MemoryUse;
 import static io.quorate.runtime.conditions.EnsembleCheckTest.sentences;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,12 +9,16 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionCheck;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
+import io.quorate.model.SubtreeGrowth;
+import io.quorate.replica.MemoryUse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// The checks of the heap, the disk, flushes, digests and backups.
@@ -62,7 +62,8 @@ final class StorageChecksTest {
     void theHeapIsLowBeforeItIsFullAndNamesWhatHasGrown() {
         AtomicLong percent = new AtomicLong();
         HeapCheck check = new HeapCheck(
-                () -> new MemoryUse(percent.get() * MIB, 100 * MIB), () -> List.of(new SubtreeGrowth("/queue", 9 * MIB, 7)));
+                () -> new MemoryUse(percent.get() * MIB, 100 * MIB),
+                () -> List.of(new SubtreeGrowth("/queue", 9 * MIB, 7)));
         List<List<String>> found = LongStream.of(79, 80, 76, 100, 74)
                 .mapToObj(used -> {
                     percent.set(used);
@@ -74,7 +75,8 @@ final class StorageChecksTest {
         assertThat(sentences(check.evaluate()))
                 .containsExactly("heap_low: The tree takes 90.0 MiB, which is 90 % of the memory limit of 100.0 MiB."
                         + " Subtrees that have grown: /queue (9.0 MiB).");
-        assertThat(new HeapCheck(() -> new MemoryUse(MIB, 0), List::of).evaluate()).isEmpty();
+        assertThat(new HeapCheck(() -> new MemoryUse(MIB, 0), List::of).evaluate())
+                .isEmpty();
     }
 
     @Test
@@ -88,8 +90,10 @@ final class StorageChecksTest {
         assertThat(found)
                 .extracting(Condition::kind)
                 .containsExactly("disk_stalled", "snapshot_failed", "purge_failed", "damaged_file");
-        assertThat(found.subList(1, 4)).allMatch(condition -> condition.description().contains("/secret"));
-        assertThat(found).noneMatch(condition -> condition.withoutDetail().toString().contains("/secret"));
+        assertThat(found.subList(1, 4))
+                .allMatch(condition -> condition.description().contains("/secret"));
+        assertThat(found)
+                .noneMatch(condition -> condition.withoutDetail().toString().contains("/secret"));
     }
 
     @Test
@@ -150,9 +154,12 @@ final class StorageChecksTest {
     @Test
     void aBackupIsOldOnlyIfThereWasOne() {
         long threeDays = Duration.ofDays(3).toSeconds();
-        assertThat(new BackupCheck(() -> -1, () -> Duration.ofDays(2)).evaluate()).isEmpty();
-        assertThat(new BackupCheck(() -> threeDays, () -> Duration.ofDays(4)).evaluate()).isEmpty();
-        assertThat(new BackupCheck(() -> threeDays, () -> Duration.ZERO).evaluate()).isEmpty();
+        assertThat(new BackupCheck(() -> -1, () -> Duration.ofDays(2)).evaluate())
+                .isEmpty();
+        assertThat(new BackupCheck(() -> threeDays, () -> Duration.ofDays(4)).evaluate())
+                .isEmpty();
+        assertThat(new BackupCheck(() -> threeDays, () -> Duration.ZERO).evaluate())
+                .isEmpty();
         assertThat(sentences(new BackupCheck(() -> threeDays, () -> Duration.ofDays(2)).evaluate()))
                 .containsExactly("backup_old: The last backup was taken 3 days ago.");
     }

@@ -8,6 +8,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,13 @@ final class RenewalTest {
         List<Integer> ports = openAllPorts(leader);
         ensemble.startLedBy(2);
         assertEachShows(ports, former, first);
+        for (String name : List.of("client", "quorum", "admin", "metrics")) {
+            for (String kind : List.of("key", "trust")) {
+                String metric = "zk_" + name + "_" + kind + "_certificate_expiry_seconds";
+                Eventually.passes(
+                        metric, () -> assertThat(leader.metric(metric)).isPositive());
+            }
+        }
 
         Authority next = new Authority("next");
         X509Bundle second = next.issue("CN=second");

@@ -1,0 +1,32 @@
+package io.quorate.doctor.checks;
+
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.command.ConditionQuery;
+import io.quorate.command.PrintableText;
+import io.quorate.doctor.findings.Findings;
+import io.quorate.probe.RunningServer;
+
+/// The conditions that a server reports about itself, as findings.
+public final class ConditionFindings {
+    private ConditionFindings() {}
+
+    public static void add(RunningServer server, Findings findings) {
+        for (Condition condition : ConditionQuery.of(server)) {
+            String what = PrintableText.of(condition.kind() + ": " + condition.description());
+            String remedy = PrintableText.of(condition.advice().toString());
+            switch (condition.severity()) {
+                case CRITICAL -> findings.error(server.name(), what, remedy);
+                // Scripts for rolling restarts rely on exit code 1 while a voter is missing.
+                case WARNING -> {
+                    if (condition.is(ConditionKind.VOTER_MISSING)) {
+                        findings.error(server.name(), what, remedy);
+                    } else {
+                        findings.warning(server.name(), what, remedy);
+                    }
+                }
+                case NOTE -> findings.note(server.name(), what, remedy);
+            }
+        }
+    }
+}

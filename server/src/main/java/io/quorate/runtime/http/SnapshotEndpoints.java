@@ -40,6 +40,7 @@ public final class SnapshotEndpoints {
     private final ServerConfig config;
     private final SnapshotThread snapshots;
     private final SnapshotRestorer restorer;
+    private final EnsembleRestore ensemble;
     private final Measurements measurements;
     private final AuthorizedCommands authorized;
     private final CommandRateLimit snapshotRateLimit;
@@ -50,6 +51,7 @@ public final class SnapshotEndpoints {
         this.config = config;
         this.snapshots = snapshots;
         this.restorer = restorer;
+        this.ensemble = new EnsembleRestore(config, stats, restorer);
         this.measurements = stats.measurements();
         this.authorized = new AuthorizedCommands(config, stats);
         this.snapshotRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
@@ -68,6 +70,9 @@ public final class SnapshotEndpoints {
 
     WebResponse answer(String name, WebRequest request) {
         String command = NAMES.getOrDefault(name, name);
+        if (command.equals(RESTORE) && !config.membership().standalone()) {
+            ensemble.awaitLeader();
+        }
         return authorized.answer(
                 command, request, tree -> command.equals(RESTORE) ? restore(request) : snapshot(request, tree));
     }
@@ -145,18 +150,13 @@ public final class SnapshotEndpoints {
     private WebResponse restore(WebRequest request) throws CommandRejectedException, InterruptedException {
         checkSettings(config.admin().snapshots().mayRestore(), "admin.restore.enabled");
         boolean forced = request.parameters().getOrDefault("force", "false").equalsIgnoreCase("true");
-        if (!config.membership().standalone() && !forced) {
-            throw new CommandRejectedException(
-                    409,
-                    "This server belongs to an ensemble, and a restore replaces the data on all its servers."
-                            + " To do that, send the request to the leader with ?force=true.");
-        }
         checkRateLimit(restoreRateLimit, Metric.RESTORE_RATE_LIMITED_COUNT);
         long began = System.nanoTime();
         try {
             Tree uploaded = read(request.body());
             checkFreeSpace(uploaded);
-            Effect.Restored restored = restorer.restore(uploaded);
+            Effect.Restored restored =
+                    config.membership().standalone() ? restorer.restore(uploaded) : ensemble.restore(uploaded, forced);
             if (restored == null || !restored.failure().isEmpty()) {
                 throw new CommandRejectedException(
                         500,

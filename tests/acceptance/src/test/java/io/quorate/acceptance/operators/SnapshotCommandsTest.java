@@ -36,6 +36,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -263,34 +264,59 @@ final class SnapshotCommandsTest {
         assertThat(restore(off, snapshot).statusCode()).isEqualTo(503);
     }
 
-    @Test
-    void anEnsembleIsRestoredThroughItsLeaderWithForce() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
+    /// ZooKeeper's documented procedure.
+    private byte[] restoreOnEachMember(Ensemble ensemble) throws Exception {
         ensemble.members().forEach(Member::awaitAdminServer);
         byte[] snapshot;
-        try (StockClient client = StockClient.connect(ensemble)) {
+        try (StockClient client = StockClient.connect(ensemble.leader())) {
             client.create("/kept", DATA);
-            snapshot = snapshot(ensemble.followers().getFirst());
+            client.create("/kept/lock", CreateMode.EPHEMERAL);
+            snapshot = snapshot(ensemble.leader());
             client.create("/lost", DATA);
         }
-        assertThat(restore(ensemble.leader(), snapshot).statusCode()).isEqualTo(409);
-        HttpRequest.BodyPublisher body = BodyPublishers.ofByteArray(snapshot);
-        HttpResponse<byte[]> byFollower = send(
-                ensemble.followers().getFirst(),
-                "restore?force=true",
-                ALICE,
-                HttpRequest.newBuilder().POST(body));
-        assertThat(text(byFollower)).contains("only an active leader");
-        HttpResponse<byte[]> byLeader = send(
-                ensemble.leader(),
-                "restore?force=true",
-                ALICE,
-                HttpRequest.newBuilder().POST(body));
-        assertThat(byLeader.statusCode()).as(text(byLeader)).isEqualTo(200);
+        List<Member> leaderLast = new ArrayList<>(ensemble.followers());
+        leaderLast.add(ensemble.leader());
+        for (Member member : leaderLast) {
+            HttpResponse<byte[]> answer = restore(member, snapshot);
+            assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
+            assertThat(text(answer)).contains("\"last_zxid\" : ");
+        }
+        return snapshot;
+    }
+
+    private static void assertRestored(Ensemble ensemble) throws Exception {
         ensemble.awaitServing();
         for (Member member : ensemble.members()) {
             assertThat(TreeImage.through(member).znodes()).containsKey("/kept").doesNotContainKey("/lost");
         }
+    }
+
+    @Test
+    void anEnsembleIsRestoredIfEachMemberGetsTheSnapshot() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
+        byte[] snapshot = restoreOnEachMember(ensemble);
+        assertRestored(ensemble);
+
+        StockClient.createThrough(ensemble.leader(), "/lost");
+        HttpResponse<byte[]> forced = send(
+                ensemble.leader(),
+                "restore?force=true",
+                ALICE,
+                HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(snapshot)));
+        assertThat(forced.statusCode()).as(text(forced)).isEqualTo(200);
+        assertRestored(ensemble);
+    }
+
+    @Test
+    @Tag("long")
+    void zooKeeperAcceptsTheSameProcedureAndNeedsAQuorumForIt() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, APACHE, SETTINGS).start();
+        byte[] snapshot = restoreOnEachMember(ensemble);
+        Member last = ensemble.leader();
+        ensemble.allExcept(last).forEach(Member::stop);
+        Eventually.holds("it has lost its quorum", () -> last.mode().isEmpty());
+        HttpResponse<byte[]> answer = restore(last, snapshot);
+        assertThat(answer.statusCode()).as(text(answer)).isEqualTo(503);
     }
 
     @Test

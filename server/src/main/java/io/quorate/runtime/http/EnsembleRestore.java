@@ -1,0 +1,97 @@
+package io.quorate.runtime.http;
+
+import io.quorate.model.ServerId;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Status;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.failover.LeaderChanges;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.tree.Tree;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Restores a snapshot for the whole ensemble, through any member.
+///
+/// With ZooKeeper, an operator sends the same snapshot to each member. Here a member takes over the leadership and
+/// restores for all, so the later members find that there is nothing left to do.
+final class EnsembleRestore {
+    private static final long RETRY_MILLIS = 50;
+
+    private final ServerId self;
+    private final long patienceNanos;
+    private final LiveServerStats stats;
+    private final SnapshotRestorer restorer;
+
+    EnsembleRestore(ServerConfig config, LiveServerStats stats, SnapshotRestorer restorer) {
+        this.stats = stats;
+        this.restorer = restorer;
+        self = config.membership().self();
+        patienceNanos = TimeUnit.MILLISECONDS.toNanos(
+                (long) config.timing().tickMillis() * config.timing().initLimitTicks());
+    }
+
+    /// Waits up to `initLimit` for a leader: this server may still be receiving the state that another has restored.
+    void awaitLeader() {
+        long deadlineNanos = System.nanoTime() + patienceNanos;
+        try {
+            while (!LeaderChanges.isEstablished(stats.status()) && System.nanoTime() - deadlineNanos < 0) {
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            }
+        } catch (InterruptedException ignored) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Tries for up to `initLimit`, as other members may be restoring at the same time.
+    ///
+    /// @param forced whether to restore even if the ensemble already has this state
+    /// @return as {@link SnapshotRestorer#restore}
+    Effect.@Nullable Restored restore(Tree snapshot, boolean forced)
+            throws CommandRejectedException, InterruptedException {
+        long deadlineNanos = System.nanoTime() + patienceNanos;
+        while (true) {
+            boolean mayLead = stats.status().config().mayLead(self);
+            // Compare as the leader, if possible: a follower may lag behind the writes that the restore is to undo.
+            CommandRejectedException obstacle = mayLead ? takeOver() : cannotLead();
+            boolean isLastTry = !mayLead || System.nanoTime() - deadlineNanos >= 0;
+            Tree current = forced || (obstacle != null && !isLastTry) ? null : stats.tree();
+            if (current != null && RestoredZnodes.areIn(current, snapshot)) {
+                return new Effect.Restored(current.zxid(), "");
+            }
+            if (obstacle == null && (forced || current != null)) {
+                Effect.Restored restored = restorer.restore(snapshot);
+                if (restored == null || restored.failure().isEmpty() || isLastTry) {
+                    return restored;
+                }
+            } else if (isLastTry) {
+                throw obstacle != null ? obstacle : noLeader("this server has stepped down");
+            }
+            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /// @return null if this server leads now
+    private @Nullable CommandRejectedException takeOver() throws InterruptedException {
+        return switch (stats.leaderChanges().changeTo(self)) {
+            case LeaderChanges.Changed ignored -> null;
+            case LeaderChanges.Refused(String reason) ->
+                new CommandRejectedException(
+                        409,
+                        "Only the leader can restore, and this server cannot take over: " + reason
+                                + ". Send the request to the leader first.");
+            case LeaderChanges.Unknown(String reason) -> noLeader(reason);
+        };
+    }
+
+    private CommandRejectedException cannotLead() {
+        Status status = stats.status();
+        return new CommandRejectedException(
+                409,
+                "Only the leader can restore, and this server " + (status.observes(self) ? "is an observer" : "has no vote")
+                        + ". Send the request to a voter first: it restores for all members.");
+    }
+
+    private static CommandRejectedException noLeader(String reason) {
+        return new CommandRejectedException(503, "The snapshot was not restored: " + reason + ".");
+    }
+}

@@ -1,0 +1,65 @@
+package io.quorate.runtime.http;
+
+import io.quorate.model.StoredStat;
+import io.quorate.protocol.snapshot.ZnodeImage;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
+import java.util.Arrays;
+import java.util.Iterator;
+
+/// Recognizes the result of a restore.
+final class RestoredZnodes {
+    /// Each server writes this znode itself.
+    private static final String CONFIG = "/zookeeper/config";
+
+    private RestoredZnodes() {}
+
+    /// Whether `current` has the znodes of `snapshot`, and no others. The ephemeral znodes of sessions that have ended
+    /// may be missing: a restore ends sessions.
+    static boolean areIn(Tree current, Tree snapshot) {
+        int found = current.find(CONFIG) == null ? 0 : 1;
+        for (Iterator<ZnodeImage> images = snapshot.znodes(); images.hasNext(); ) {
+            String stored = images.next().path();
+            String path = stored.isEmpty() ? "/" : stored;
+            Znode wanted = snapshot.find(path);
+            if (wanted == null || path.equals(CONFIG)) {
+                continue;
+            }
+            Znode present = current.find(path);
+            boolean mayBeMissing = wanted.isEphemeral() && !current.sessions().containsKey(wanted.owner());
+            if (present == null ? !mayBeMissing : !areEqual(present, wanted)) {
+                return false;
+            }
+            found += present == null ? 0 : 1;
+        }
+        return found == count(current);
+    }
+
+    private static int count(Tree tree) {
+        int znodes = 0;
+        for (Iterator<ZnodeImage> images = tree.znodes(); images.hasNext(); images.next()) {
+            znodes++;
+        }
+        return znodes;
+    }
+
+    private static boolean areEqual(Znode one, Znode other) {
+        return Arrays.equals(one.data(), other.data())
+                && one.acl().equals(other.acl())
+                && withoutPzxid(one.storedStat()).equals(withoutPzxid(other.storedStat()));
+    }
+
+    /// The end of a session changes the `pzxid` of the parents of its ephemeral znodes.
+    private static StoredStat withoutPzxid(StoredStat stat) {
+        return new StoredStat(
+                stat.czxid(),
+                stat.mzxid(),
+                stat.ctime(),
+                stat.mtime(),
+                stat.version(),
+                stat.cversion(),
+                stat.aversion(),
+                stat.ephemeralOwner(),
+                0);
+    }
+}

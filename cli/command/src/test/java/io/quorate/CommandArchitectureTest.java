@@ -31,6 +31,7 @@ final class CommandArchitectureTest {
         "io.quorate.launch..",
         "io.quorate.lock..",
         "io.quorate.migrate..",
+        "io.quorate.recover..",
         "io.quorate.shell..",
         "io.quorate.toolkit..",
         "io.quorate.top.."

@@ -3,6 +3,7 @@ package io.quorate.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.Ownership;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -16,7 +17,6 @@ import io.quorate.tree.TtlForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,7 +80,7 @@ record RestoreTarget(Path data, Path log) {
             out.sync();
         }
         DISK.syncDirectory(data);
-        changeOwner(file);
+        Ownership.passToOwnerOfDirectory(file);
     }
 
     /// `version-2` is created atomically, so that a server cannot start on the remains of an interrupted restore.
@@ -96,21 +96,11 @@ record RestoreTarget(Path data, Path log) {
         DISK.rename(unfinished.resolve(ConfiguredServer.VERSION_DIRECTORY), files);
         DISK.delete(unfinished);
         DISK.syncDirectory(data);
-        changeOwner(files);
+        Ownership.passToOwnerOfDirectory(files);
         // With `datadir.autocreate=false`, a server does not create this directory.
         Path logFiles = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
         DISK.createDirectories(logFiles);
-        changeOwner(logFiles);
-    }
-
-    /// Files that root restores go to the owner of their directory: the server runs as that user.
-    private static void changeOwner(Path made) throws IOException {
-        UserPrincipal owner = Files.getOwner(made.resolveSibling("."));
-        if (Files.getOwner(made).getName().equals("root") && !owner.getName().equals("root")) {
-            for (Path path : withContent(made)) {
-                Files.setOwner(path, owner);
-            }
-        }
+        Ownership.passToOwnerOfDirectory(logFiles);
     }
 
     static void deleteAll(Path directory) throws IOException {

@@ -10,6 +10,7 @@ import io.quorate.launch.StatusCommand;
 import io.quorate.launch.UpCommand;
 import io.quorate.lock.LockCommand;
 import io.quorate.migrate.MigrateCommand;
+import io.quorate.recover.RecoverCommand;
 import io.quorate.toolkit.CleanupCommand;
 import io.quorate.toolkit.CompareCommand;
 import io.quorate.toolkit.LogCommand;
@@ -41,6 +42,7 @@ public final class QuorateMain implements Callable<Integer> {
             MigrateCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            RecoverCommand.class,
             CleanupCommand.class,
             HistoryCommand.class,
             LockCommand.class,

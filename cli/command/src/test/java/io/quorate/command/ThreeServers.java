@@ -3,6 +3,7 @@ package io.quorate.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Status;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -116,16 +118,26 @@ public final class ThreeServers implements AutoCloseable {
     public ThreeServers start() throws InvalidConfigException {
         for (int id : IDS) {
             if (!running.containsKey(id)) {
-                var config = ConfigReader.read(List.of(config(id).toString()), new Properties());
-                running.put(id, Server.start(config, halts::add));
+                launch(id);
             }
         }
-        awaitServing();
+        await(() -> running.values().stream().allMatch(server -> server.status().serving()));
         return this;
     }
 
-    private void awaitServing() {
-        while (!running.values().stream().allMatch(server -> server.status().serving())) {
+    /// Starts one server, and does not wait for a leader.
+    public void launch(int id) throws InvalidConfigException {
+        var config = ConfigReader.read(List.of(config(id).toString()), new Properties());
+        running.put(id, Server.start(config, halts::add));
+    }
+
+    public Status status(int id) {
+        return Objects.requireNonNull(running.get(id)).status();
+    }
+
+    /// Fails if a server ends meanwhile.
+    public void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
             assertThat(halts).isEmpty();
             assertThat(Thread.currentThread().isInterrupted()).isFalse();
             LockSupport.parkNanos(5_000_000);
@@ -155,8 +167,12 @@ public final class ThreeServers implements AutoCloseable {
     }
 
     public ZooKeeper connect() throws IOException, InterruptedException {
+        return connect(leader());
+    }
+
+    public ZooKeeper connect(int id) throws IOException, InterruptedException {
         var connected = new CountDownLatch(1);
-        var client = new ZooKeeper(address(), 40_000, event -> {
+        var client = new ZooKeeper(address(id), 40_000, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.countDown();
             }

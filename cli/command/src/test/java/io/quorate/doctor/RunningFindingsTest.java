@@ -98,6 +98,22 @@ final class RunningFindingsTest {
     }
 
     @Test
+    void withoutAMajorityTheAdviceIsToStartItOrToRecover() {
+        Map<String, String> looking = Map.of("srvr", "This ZooKeeper instance is not currently serving requests\n");
+        Findings findings = new Findings();
+        RunningEnsembleCheck.check(
+                List.of(
+                        server(1, "", "", looking),
+                        new RunningServer(new ServerAddress("zk2", 2181), Map.of(), "refused"),
+                        new RunningServer(new ServerAddress("zk3", 2181), Map.of(), "refused")),
+                List.of(),
+                findings);
+        assertThat(findings.all().toString())
+                .contains("Only 1 of these 3 servers runs. Start the others", "quorate recover", "quorate restore")
+                .doesNotContain("election");
+    }
+
+    @Test
     void whetherSilentServersHaveALeaderIsNotKnown() {
         assertThat(found(new RunningServer(new ServerAddress("zk1", 2181), Map.of(), "refused")))
                 .containsExactly("ERROR zk1:2181: It does not answer: refused.");

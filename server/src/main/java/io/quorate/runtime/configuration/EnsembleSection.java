@@ -58,11 +58,19 @@ final class EnsembleSection {
     }
 
     boolean isEnsemble() {
-        return ensemble.voters() > 1 || ensembleOfOneAllowed;
+        return ensemble.voters() > 1 || ensembleOfOneAllowed || isShrunk();
+    }
+
+    /// `quorate recover` leaves one voter with observers. Other servers adopt that configuration whatever their
+    /// `standaloneEnabled`, and their `zoo.cfg` may be read-only. Without a version, it is a mistake in the file.
+    private boolean isShrunk() {
+        return ensemble.version() > 0
+                && ensemble.voters() == 1
+                && ensemble.members().size() > 1;
     }
 
     private void checkMembers() throws InvalidConfigException {
-        String problem = ensemble.objection(!ensembleOfOneAllowed);
+        String problem = ensemble.objection(!ensembleOfOneAllowed && !isShrunk());
         if (problem != null) {
             throw new InvalidConfigException(problem);
         }

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ public final class MembershipFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipFiles.class);
     private static final String DYNAMIC = ".dynamic.";
     private static final String KEY = "dynamicConfigFile";
+    private static final String STANDALONE = "standaloneEnabled";
     private static final String PORT = "clientPort";
     private static final String SECURE_PORT = "secureClientPort";
     private static final String ADDRESS = "Address";
@@ -70,6 +72,19 @@ public final class MembershipFiles {
             }
         } catch (IOException cause) {
             throw new StorageFailure(Kind.DIRECTORY, "cannot write the configuration beside " + file, cause);
+        }
+    }
+
+    /// Replaces the membership lines of a `zoo.cfg` that names no dynamic file, durably. The server then belongs to an
+    /// ensemble even if it is the only voter.
+    ///
+    /// @throws StorageFailure if the file cannot be written
+    public void saveStatic(EnsembleConfig config) {
+        try {
+            String kept = linesExcept(read(file), key -> isMembershipKey(key, null) || key.equals(STANDALONE));
+            write(file, kept + STANDALONE + "=false\n" + ConfigText.escaped(config.lines()));
+        } catch (IOException cause) {
+            throw new StorageFailure(Kind.DIRECTORY, "cannot write the configuration " + file, cause);
         }
     }
 
@@ -117,12 +132,16 @@ public final class MembershipFiles {
     /// new configuration has that port, so that the two cannot conflict.
     private String staticLines(String text, EnsembleConfig config) {
         Member own = config.member(self);
+        return linesExcept(text, key -> isMembershipKey(key, own));
+    }
+
+    private static String linesExcept(String text, Predicate<String> droppedKeys) {
         StringBuilder kept = new StringBuilder();
         boolean dropped = false;
         boolean continued = false;
         for (String line : text.lines().toList()) {
             if (!continued) {
-                dropped = isMembershipKey(key(line), own);
+                dropped = droppedKeys.test(key(line));
             }
             continued = !isComment(line) && endsWithBackslash(line);
             if (!dropped) {

@@ -9,6 +9,7 @@ import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinFiles;
 import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.directory.StorageSettings;
@@ -47,6 +48,7 @@ public final class Startup {
 
     /// @throws StorageFailure if the files cannot be used, and this server cannot heal
     public Recovered recover(DataDirectory directory, Measurements measurements) {
+        new RecoveryMarker(new RealDisk(), config.directories().snapshots()).checkAbsent();
         long began = System.nanoTime();
         TimedRecovery recovery =
                 new TimedRecovery(new TreeRecovery(config.znodes().ttlForms()));

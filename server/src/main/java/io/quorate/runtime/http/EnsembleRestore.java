@@ -87,7 +87,8 @@ final class EnsembleRestore {
         Status status = stats.status();
         return new CommandRejectedException(
                 409,
-                "Only the leader can restore, and this server " + (status.observes(self) ? "is an observer" : "has no vote")
+                "Only the leader can restore, and this server "
+                        + (status.observes(self) ? "is an observer" : "has no vote")
                         + ". Send the request to a voter first: it restores for all members.");
     }
 

@@ -11,6 +11,7 @@ import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.HistoryEnd;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.PeerTxnLimitsFile;
+import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinFiles;
 import io.quorate.storage.directory.SetAside;
 import io.quorate.storage.directory.SnapshotInstallation;
@@ -164,6 +165,7 @@ public final class Inspection {
                                 RejoinFiles.ROSTER,
                                 RejoinFiles.MARKER,
                                 HistoryEnd.NAME,
+                                RecoveryMarker.NAME,
                                 DataDirectory.LOCK)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /// When a second restore of a snapshot would change no znode.
 final class RestoredZnodesTest {
-    private static final Tree SNAPSHOT = after(
-            Tree.initial(), new Txn.CreateSession(8000), create("/app", false), create("/app/lock", true));
+    private static final Tree SNAPSHOT =
+            after(Tree.initial(), new Txn.CreateSession(8000), create("/app", false), create("/app/lock", true));
 
     private static Txn create(String path, boolean ephemeral) {
         return new Txn.Create(OpCode.CREATE, path, new byte[] {1}, Acl.OPEN, ephemeral, -1, 0);

@@ -86,9 +86,27 @@ public final class RunningEnsembleCheck {
                                         ? "It closes the connection without an answer: it has too many connections, or this is no server."
                                         : "It answers '"
                                                 + answer.lines().findFirst().orElse("") + "'.",
-                        looking ? "Do the others run, and can it reach their election ports?" : "");
+                        looking ? adviceForLooking() : "");
             }
         }
+    }
+
+    /// Without a leader, the advice comes once, with the finding about the whole ensemble.
+    private String adviceForLooking() {
+        return serving.stream().anyMatch(server -> !server.is("read-only"))
+                ? "If this lasts: can it reach the election and quorum ports of the others? Its log says what it waits for."
+                : "";
+    }
+
+    private String adviceWithoutLeader() {
+        long running = servers.stream().filter(RunningServer::isRunning).count();
+        String cause = 2 * running <= servers.size()
+                ? "Only " + running + " of these " + servers.size() + " servers " + (running == 1 ? "runs" : "run")
+                        + ". Start the others with their data: then nothing is lost."
+                : "More than half of the voters must run, have their data, and reach each other's election and quorum"
+                        + " ports; their logs say which is missing.";
+        return cause + " If the majority or its data is lost for good, stop one survivor and run"
+                + " 'quorate recover ZOO_CFG' there. Without a survivor, restore a backup with 'quorate restore'.";
     }
 
     private void words() {
@@ -130,10 +148,7 @@ public final class RunningEnsembleCheck {
                             !server.members().isEmpty() && server.members().size() <= servers.size());
             boolean followed = serving.stream().anyMatch(server -> server.is("follower") || server.is("observer"));
             if (!followed || askedAll) {
-                findings.error(
-                        all(),
-                        "Nobody leads: nothing can be written.",
-                        "More than half of the voters must run and reach each other's election and quorum ports.");
+                findings.error(all(), "Nobody leads: nothing can be written.", adviceWithoutLeader());
             } else {
                 findings.note(
                         all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");

@@ -1,0 +1,60 @@
+package io.quorate.recover;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
+
+/// What the election port of another member shows.
+///
+/// @param epoch the epoch of its history; 0 unless it is {@link Kind#WITH_DATA}
+/// @param last its last zxid; likewise
+/// @param recoveredEpoch the latest recovery that it knows of; 0 if there is none
+record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recoveredEpoch) {
+    enum Kind {
+        UNREACHABLE,
+        /// Its port accepts connections, but does not reply.
+        SILENT,
+        /// It leads, or has a leader.
+        LED,
+        WITH_DATA,
+        /// It is new, or must not vote with its data.
+        WITHOUT_DATA,
+        /// It looks for a leader, and does not report its own history: an observer, or perhaps a ZooKeeper.
+        UNKNOWN_DATA
+    }
+
+    static MemberState of(ServerId server, Kind kind) {
+        return new MemberState(server, kind, 0, Zxid.ZERO, 0);
+    }
+
+    /// @param reply to a server that is not a member: a looking server then names its own history, not its vote
+    static MemberState of(ServerId server, ElectionNotification reply) {
+        Vote vote = reply.vote();
+        long recovered = reply.report().recoveredEpoch();
+        boolean isEmpty = vote.zxid().equals(Zxid.UNKNOWN) || (vote.zxid().equals(Zxid.ZERO) && vote.peerEpoch() == 0);
+        Kind kind;
+        if (reply.state() != ServerState.LOOKING) {
+            kind = Kind.LED;
+        } else if (reply.report().rejoining() || isEmpty) {
+            kind = Kind.WITHOUT_DATA;
+        } else if (vote.leader().equals(server)) {
+            return new MemberState(server, Kind.WITH_DATA, vote.peerEpoch(), vote.zxid(), recovered);
+        } else {
+            kind = Kind.UNKNOWN_DATA;
+        }
+        return new MemberState(server, kind, 0, Zxid.ZERO, recovered);
+    }
+
+    String description() {
+        return switch (kind) {
+            case UNREACHABLE -> "cannot be reached";
+            case SILENT -> "accepts connections on its election port, but does not reply";
+            case LED -> "leads or has a leader";
+            case WITH_DATA -> "runs without a leader, with a history up to zxid " + last;
+            case WITHOUT_DATA -> "runs without a leader, and has no data that it may vote with";
+            case UNKNOWN_DATA -> "runs without a leader, and does not report its history; 'quorate log' shows it there";
+        };
+    }
+}

@@ -1,0 +1,146 @@
+package io.quorate.recover;
+
+import io.quorate.command.CommandException;
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
+import io.quorate.replica.Event;
+import io.quorate.replica.leader.Learner;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.peers.PeerSecurityFactory;
+import io.quorate.sasl.LoginFailure;
+import io.quorate.transport.Inbox;
+import io.quorate.transport.PeerSecurity;
+import io.quorate.transport.election.ElectionPort;
+import io.quorate.transport.election.ElectionSettings;
+import io.quorate.transport.tls.UnusableKeysException;
+import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.Member;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/// Asks the other members for their state, on their election ports.
+///
+/// Those ports are in every configuration, are open between the servers, and reply without a leader, also on
+/// ZooKeeper. The question comes from an id that is no member, so it counts as no vote.
+final class MemberSurvey {
+    private static final int FORMAT_WITH_CONFIG = 2;
+
+    private final Map<ServerId, List<InetSocketAddress>> addresses = new TreeMap<>();
+    private final Map<ServerId, CompletableFuture<ElectionNotification>> replies = new TreeMap<>();
+    private final int timeoutMillis;
+
+    /// Above all members: of two servers, the one with the higher id keeps the connection that it has dialed.
+    private final ServerId asker;
+
+    private MemberSurvey(ServerConfig.Membership membership) {
+        Configurations configurations = membership.configurations();
+        List<Member> members = Stream.of(configurations.lastSeen(), configurations.current())
+                .flatMap(config -> config.members().values().stream())
+                .toList();
+        long highest = Learner.FIRST_BACKUP_ID;
+        for (Member member : members) {
+            highest = Math.max(highest, member.server().value());
+            if (!member.server().equals(membership.self())) {
+                addresses.put(member.server(), electionAddresses(member));
+                replies.put(member.server(), new CompletableFuture<>());
+            }
+        }
+        asker = new ServerId(highest + 1);
+        timeoutMillis = membership.connectTimeoutMillis();
+    }
+
+    private static List<InetSocketAddress> electionAddresses(Member member) {
+        return member.addresses().stream()
+                .map(address -> InetSocketAddress.createUnresolved(address.host(), address.electionPort()))
+                .toList();
+    }
+
+    /// Blocks until each member has replied or timed out.
+    ///
+    /// @param lost servers that count as unreachable unless they reply
+    static List<MemberState> of(ServerConfig config, Set<ServerId> lost) throws CommandException, InterruptedException {
+        if (config.membership().standalone()) {
+            return List.of();
+        }
+        try {
+            PeerSecurity security =
+                    PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), host -> true, news -> {});
+            return new MemberSurvey(config.membership()).ask(security, lost);
+        } catch (UnusableKeysException | LoginFailure e) {
+            throw new CommandException("Cannot ask the other servers: " + e.getMessage());
+        }
+    }
+
+    private List<MemberState> ask(PeerSecurity security, Set<ServerId> lost) throws InterruptedException {
+        Inbox inbox = event -> {
+            if (event instanceof Event.NotificationReceived(ServerId from, var reply)) {
+                replyOf(from).complete(reply);
+            }
+        };
+        var settings = new ElectionSettings(asker, List.of(), List.of(), 1, timeoutMillis, timeoutMillis, false);
+        List<MemberState> states = new ArrayList<>();
+        // The port never listens, and only dials.
+        try (ElectionPort port = new ElectionPort(settings, security, inbox);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            port.setMembers(addresses);
+            List<Future<MemberState>> results = addresses.keySet().stream()
+                    .map(server -> threads.submit(() -> ask(port, server, lost.contains(server))))
+                    .toList();
+            for (Future<MemberState> result : results) {
+                states.add(result.get());
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+        return states;
+    }
+
+    private MemberState ask(ElectionPort port, ServerId server, boolean isLost)
+            throws InterruptedException, ExecutionException {
+        if (addresses.getOrDefault(server, List.of()).stream().noneMatch(this::acceptsConnections)) {
+            return MemberState.of(server, MemberState.Kind.UNREACHABLE);
+        }
+        var vote = new Vote(asker, Zxid.UNKNOWN, 0, 0);
+        // A looking server limits its replies to non-members, so the question is repeated.
+        for (int tries = 0; tries < 4; tries++) {
+            port.notify(server, new ElectionNotification(ServerState.LOOKING, vote, FORMAT_WITH_CONFIG, ""));
+            try {
+                return MemberState.of(server, replyOf(server).get(timeoutMillis / 2, TimeUnit.MILLISECONDS));
+            } catch (TimeoutException ignored) {
+                // Ask again.
+            }
+        }
+        return MemberState.of(server, isLost ? MemberState.Kind.UNREACHABLE : MemberState.Kind.SILENT);
+    }
+
+    private CompletableFuture<ElectionNotification> replyOf(ServerId server) {
+        return replies.getOrDefault(server, new CompletableFuture<>());
+    }
+
+    /// Tells a server that is gone from one that is frozen, or that rejects this machine's certificate or login.
+    private boolean acceptsConnections(InetSocketAddress address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), timeoutMillis);
+            return true;
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+}

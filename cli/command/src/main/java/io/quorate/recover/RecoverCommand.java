@@ -1,0 +1,252 @@
+package io.quorate.recover;
+
+import io.quorate.command.CommandException;
+import io.quorate.command.Confirmation;
+import io.quorate.command.Ownership;
+import io.quorate.command.Progress;
+import io.quorate.command.ServerLogging;
+import io.quorate.installation.ConfiguredServer;
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.survivor.RecoveryEpochs;
+import io.quorate.runtime.survivor.Survivor;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.directory.StorageSettings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// Continues from one surviving server.
+@Command(
+        name = "recover",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Continues from a surviving server when the majority of an ensemble is lost for good. Writes that only the"
+                    + " lost servers had are lost, and all sessions end.",
+            "Stop one survivor, and run this there. It asks the other members, shows what it has and what may be lost,"
+                    + " and asks before it changes anything."
+        })
+public final class RecoverCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "ZOO_CFG", description = "The configuration of this stopped server.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--keep-members",
+            description = "Keep the voters as they are: the server then serves only when a quorum runs, such as"
+                    + " replacements or damaged servers. Default: it becomes the only voter.")
+    private boolean keepsMembers;
+
+    @Option(
+            names = "--lost",
+            paramLabel = "ID",
+            split = ",",
+            description = "This server is lost, although its election port accepts connections.")
+    private List<Long> lost = List.of();
+
+    @Option(
+            names = "--epoch",
+            paramLabel = "EPOCH",
+            description = "The epoch at which the new history begins. Default: at least 50000 above all known ones.")
+    private @Nullable Long requestedEpoch;
+
+    @Option(
+            names = {"--yes", "-y"},
+            description = "Do not ask.")
+    private boolean yes;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ServerLogging.turnOff();
+        try {
+            ConfiguredServer server = ConfiguredServer.read(file, null, null);
+            ServerConfig config = server.config();
+            if (config == null) {
+                throw new CommandException(server.configError().orElse(file + " cannot be read."));
+            }
+            checkHasFiles(config);
+            try (Survivor survivor = open(config)) {
+                return recover(server, config, survivor);
+            } finally {
+                passFilesToServer(config);
+            }
+        } catch (CommandException e) {
+            return fail(e.sentence());
+        } catch (IOException e) {
+            return fail("Cannot use the files of " + file + ": " + e);
+        }
+    }
+
+    private static void checkHasFiles(ServerConfig config) throws CommandException {
+        Path snapshots = config.directories().snapshots();
+        if (!Files.isDirectory(snapshots)) {
+            throw noData(snapshots + " does not exist");
+        }
+    }
+
+    private static CommandException noData(String why) {
+        return new CommandException("This server has no data to continue from: " + why
+                + ". Run the command on a server that has data, or restore a backup with 'quorate restore'.");
+    }
+
+    private static Survivor open(ServerConfig config) throws CommandException {
+        ServerConfig.Storage storage = config.storage();
+        ServerConfig.Directories directories = config.directories();
+        // A missing dataLogDir is not created: it may be a volume that is not mounted, with the newest txns.
+        StorageSettings settings = new StorageSettings(
+                0,
+                0,
+                true,
+                storage.recentTxns(),
+                storage.maxRecordBytes(),
+                false,
+                false,
+                storage.trustEmptySnapshot(),
+                storage.snapshotForm());
+        if (!Files.isDirectory(directories.logs())) {
+            throw new CommandException(directories.logs() + " does not exist. Mount it, or if the txn log is lost,"
+                    + " create it empty to continue from the last snapshot.");
+        }
+        try (Progress progress = Progress.onTerminal()) {
+            progress.show(() -> "Reading " + directories.data());
+            return Survivor.open(
+                    new RealDisk(),
+                    directories.data(),
+                    directories.log(),
+                    settings,
+                    config.znodes().ttlForms());
+        } catch (StorageFailure e) {
+            throw new CommandException("Cannot recover from this server: " + e.getMessage() + ". "
+                    + (e.kind() == StorageFailure.Kind.DIRECTORY
+                            ? "The server must be stopped, and its files writable."
+                            : "Otherwise use another server, or a backup with 'quorate restore'."));
+        }
+    }
+
+    private int recover(ConfiguredServer server, ServerConfig config, Survivor survivor)
+            throws CommandException, IOException, InterruptedException {
+        ServerConfig.Membership membership = config.membership();
+        Zxid last = survivor.history().tree().zxid();
+        if (last.equals(Zxid.ZERO)) {
+            throw noData("no txn can be read in " + config.directories().logs());
+        }
+        RunningServerCheck.check(config);
+        Set<ServerId> lostIds = lostIds(membership);
+        List<MemberState> others = MemberSurvey.of(config, lostIds);
+        say(RecoveryText.findings(config, survivor, others));
+        check(membership, survivor, others);
+        long epoch = epoch(membership.self(), survivor, others);
+        MembersChange change = MembersChange.of(server, config, keepsMembers, epoch);
+        checkFreeSpace(config, survivor);
+        say(RecoveryText.plan(config, survivor, change));
+        if (!yes) {
+            if (!Confirmation.ask(spec.commandLine().getOut())) {
+                return fail("Nothing was done.");
+            }
+            // The lost servers may have returned while the question was open.
+            check(membership, survivor, MemberSurvey.of(config, lostIds));
+        }
+        try {
+            survivor.recover(epoch, System.currentTimeMillis(), change::save);
+        } catch (StorageFailure | UncheckedIOException e) {
+            return fail("The recovery is not complete: " + e.getMessage()
+                    + ". Remove the cause, and run the command again; until then the server does not start.");
+        }
+        say(RecoveryText.nextSteps(file, change));
+        return 0;
+    }
+
+    private Set<ServerId> lostIds(ServerConfig.Membership membership) throws CommandException {
+        for (long id : lost) {
+            ServerId server = new ServerId(id);
+            if (server.equals(membership.self()) || membership.configurations().member(server) == null) {
+                throw new CommandException("--lost is " + id + ", expected the id of another member.");
+            }
+        }
+        return lost.stream().map(ServerId::new).collect(Collectors.toSet());
+    }
+
+    private static void check(ServerConfig.Membership membership, Survivor survivor, List<MemberState> others)
+            throws CommandException {
+        var own = new MemberState(
+                membership.self(),
+                MemberState.Kind.WITH_DATA,
+                survivor.currentEpoch(),
+                survivor.history().tree().zxid(),
+                survivor.recoveredEpoch());
+        Optional<String> objection = Objections.to(own, survivor.mayVote(), others, membership.configurations());
+        if (objection.isPresent()) {
+            throw new CommandException(objection.get()
+                    + (survivor.isInterrupted()
+                            ? " As a recovery was begun here, move this server's version-2 aside before you start it."
+                            : ""));
+        }
+    }
+
+    private long epoch(ServerId self, Survivor survivor, List<MemberState> others) throws CommandException {
+        long elsewhere = others.stream()
+                .mapToLong(member -> Math.max(member.epoch(), member.recoveredEpoch()))
+                .max()
+                .orElse(0);
+        long known = Math.max(elsewhere, survivor.highestEpoch());
+        long usual = survivor.nextEpoch(self, elsewhere);
+        long epoch = requestedEpoch == null ? usual : requestedEpoch;
+        if (epoch > RecoveryEpochs.MAX || (epoch != usual && epoch <= known)) {
+            throw new CommandException("The new epoch is " + epoch + ", expected more than " + known
+                    + ", the highest known one, and at most " + RecoveryEpochs.MAX + ". Choose it with --epoch.");
+        }
+        return epoch;
+    }
+
+    private static void checkFreeSpace(ServerConfig config, Survivor survivor) throws CommandException, IOException {
+        Path directory = config.directories().snapshots();
+        long needed = survivor.history().tree().approximateSnapshotBytes();
+        long free = Files.getFileStore(directory).getUsableSpace();
+        if (free < needed) {
+            throw new CommandException("The new snapshot needs about " + needed + " bytes in " + directory
+                    + ", but only " + free + " are free. Free some space, such as with 'quorate cleanup'.");
+        }
+    }
+
+    /// Even a run that changes nothing creates the lock files.
+    private static void passFilesToServer(ServerConfig config) throws IOException {
+        for (Path directory :
+                List.of(config.directories().snapshots(), config.directories().logs())) {
+            try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+                for (Path made : files.toList()) {
+                    Ownership.passToOwnerOfDirectory(made);
+                }
+            }
+        }
+    }
+
+    private void say(List<String> lines) {
+        PrintWriter out = spec.commandLine().getOut();
+        lines.forEach(out::println);
+        out.flush();
+    }
+
+    private int fail(String sentence) {
+        spec.commandLine().getErr().println(sentence);
+        spec.commandLine().getErr().flush();
+        return 1;
+    }
+}

@@ -1,0 +1,167 @@
+package io.quorate.recover;
+
+import static org.apache.zookeeper.CreateMode.EPHEMERAL;
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.command.CommandRun;
+import io.quorate.command.ThreeServers;
+import io.quorate.model.ServerId;
+import io.quorate.replica.Rejoin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `quorate recover` on server 3 of real servers. Servers 1 and 2 are lost with a newer write, and return.
+@Timeout(300)
+final class RecoverCommandTest {
+    private static final int SURVIVOR = 3;
+
+    @TempDir
+    Path directory;
+
+    private static CommandRun recover(ThreeServers servers, Object... options) {
+        List<Object> arguments = new ArrayList<>(List.of(servers.config(SURVIVOR), "--yes"));
+        arguments.addAll(List.of(options));
+        return CommandRun.of(new RecoverCommand(), arguments.toArray());
+    }
+
+    /// Retries, as a busy machine may change the leader.
+    private static void create(ZooKeeper client, String path, CreateMode mode) throws Exception {
+        while (true) {
+            try {
+                String _ = client.create(path, null, OPEN_ACL_UNSAFE, mode);
+                return;
+            } catch (KeeperException.NodeExistsException _) {
+                return;
+            } catch (KeeperException.ConnectionLossException _) {
+                // Try again.
+            }
+        }
+    }
+
+    private static List<String> children(ThreeServers servers, int id) throws Exception {
+        ZooKeeper client = servers.connect(id);
+        try {
+            while (true) {
+                try {
+                    client.sync("/");
+                    return client.getChildren("/", false);
+                } catch (KeeperException.ConnectionLossException _) {
+                    // Try again.
+                }
+            }
+        } finally {
+            client.close();
+        }
+    }
+
+    /// Leaves the survivor stopped and the others running.
+    private static void writeWithAndWithoutSurvivor(ThreeServers servers) throws Exception {
+        ZooKeeper client = servers.connect(1);
+        create(client, "/kept", PERSISTENT);
+        create(client, "/lock", EPHEMERAL);
+        assertThat(children(servers, SURVIVOR)).contains("kept", "lock");
+        servers.stop(SURVIVOR);
+        create(client, "/lost", PERSISTENT);
+        assertThat(children(servers, 2)).contains("lost");
+        client.close();
+    }
+
+    private static void startAloneAndWrite(ThreeServers servers) throws Exception {
+        servers.launch(SURVIVOR);
+        servers.await(() -> servers.status(SURVIVOR).serving());
+        ZooKeeper client = servers.connect(SURVIVOR);
+        create(client, "/new", PERSISTENT);
+        client.close();
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("version-2"))) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    @Test
+    void theSurvivorServesAloneUntilItsConfigurationIsPutBack() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "group.1=1:2:3\n").start()) {
+            Path config = servers.config(SURVIVOR);
+            Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
+            assertThat(recover(servers).refused()).contains("The server must be stopped");
+            writeWithAndWithoutSurvivor(servers);
+            servers.stop(1);
+            servers.await(() -> servers.status(2).leader() == null);
+            assertThat(recover(servers).refused()).contains("the data of servers 2 and 3 makes a quorum");
+            servers.stop(2);
+
+            assertThat(recover(servers).succeeded())
+                    .contains("Server 1 cannot be reached", "Recovered at epoch 100300", "cp " + config);
+            assertThat(recover(servers).refused()).contains("No recovery is needed");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(config)))
+                    .isEqualTo("rw-------");
+            startAloneAndWrite(servers);
+            assertThat(children(servers, SURVIVOR)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+
+            for (int id : List.of(1, 2)) {
+                servers.launch(id);
+                servers.await(() -> servers.status(id).rejoining().reason() == Rejoin.SUPERSEDED);
+            }
+            Files.copy(Path.of(config + ".before-recovery-100300"), config, StandardCopyOption.REPLACE_EXISTING);
+            servers.stop(SURVIVOR);
+            servers.start();
+            for (int id : ThreeServers.IDS) {
+                assertThat(children(servers, id)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+                assertThat(names(servers.log(id))).anyMatch(name -> name.matches("replaced-.*-log\\..*"));
+            }
+        }
+    }
+
+    @Test
+    void withReconfigurationALostServerReturnsAsAnObserver() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "reconfigEnabled=true\n").start()) {
+            writeWithAndWithoutSurvivor(servers);
+            servers.stop();
+            assertThat(recover(servers).succeeded()).contains("reconfig -add 'server.1=127.0.0.1:");
+            startAloneAndWrite(servers);
+            servers.start();
+            servers.stop(1);
+            servers.start();
+            assertThat(servers.status(1).observes(new ServerId(1))).isTrue();
+            assertThat(children(servers, 1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+        }
+    }
+
+    @Test
+    void argumentsAreCheckedAndKeptMembersChangeNoConfiguration() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "")) {
+            assertThat(recover(servers).refused()).contains("has no data to continue from");
+            servers.start();
+            writeWithAndWithoutSurvivor(servers);
+            servers.stop();
+            String config = Files.readString(servers.config(SURVIVOR));
+            assertThat(recover(servers, "--lost", 7).refused()).contains("--lost is 7");
+            assertThat(recover(servers, "--epoch", 1).refused()).contains("The new epoch is 1, expected more than");
+
+            assertThat(recover(servers, "--keep-members", "--epoch", 5000).succeeded())
+                    .contains("It serves when a quorum");
+            assertThat(servers.config(SURVIVOR)).hasContent(config);
+            servers.launch(SURVIVOR);
+            servers.launch(1);
+            servers.await(() -> servers.status(1).serving());
+            assertThat(servers.status(1).epoch()).isGreaterThan(5000);
+            assertThat(children(servers, 1)).containsExactlyInAnyOrder("zookeeper", "kept");
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.quorate.runtime.survivor;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.TxnCodec;
+import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.StorageFailure.Kind;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RecoveredState;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.inspection.OverlayDisk;
+import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader.Entry;
+import io.quorate.storage.log.LogRepair;
+import io.quorate.storage.log.LogReplayer;
+import io.quorate.storage.log.LogSummary;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TtlForms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The newest readable snapshot of a server, and its log up to the end or the first damage. Txns after damage are
+/// never applied: they may depend on the missing ones.
+///
+/// @param lastChange the time of the last txn; null if only a snapshot has that txn
+/// @param damage why a server would not start on these files, then each file with data that is cut off, as clauses;
+///     empty if the files are intact
+public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<String> damage) {
+    public ReadableHistory {
+        damage = List.copyOf(damage);
+    }
+
+    /// Changes no file.
+    ///
+    /// @throws StorageFailure if no state can be read, or for another reason than damage
+    static ReadableHistory read(Disk real, Path dataDir, Path logDir, StorageSettings settings, TtlForms forms)
+            throws IOException {
+        String problem;
+        try (DataDirectory trial = DataDirectory.open(new OverlayDisk(real), dataDir, logDir, settings)) {
+            RecoveredState<Tree> loaded = trial.loadToleratingDamage(new TreeRecovery(forms));
+            problem = trial.damage();
+            if (problem == null) {
+                List<LoggedTxn> recent = loaded.recent();
+                return new ReadableHistory(
+                        loaded.state(), timeOf(recent.isEmpty() ? null : recent.getLast()), List.of());
+            }
+        }
+        return readDamaged(
+                new OverlayDisk(real), Survivor.filesIn(dataDir), Survivor.filesIn(logDir), settings, forms, problem);
+    }
+
+    private static @Nullable Instant timeOf(@Nullable LoggedTxn txn) {
+        return txn == null ? null : Instant.ofEpochMilli(txn.header().timeMillis());
+    }
+
+    private static ReadableHistory readDamaged(
+            Disk disk, Path snapshots, Path logs, StorageSettings settings, TtlForms forms, String problem)
+            throws IOException {
+        try {
+            new LogRepair(disk, logs, settings).repair(Zxid.ZERO);
+        } catch (StorageFailure ignored) {
+            // The replay stops at the same damage, and reports it.
+        }
+        Map<SnapshotFile, String> unreadable = new LinkedHashMap<>();
+        Tree base = newestSnapshot(disk, snapshots, settings, forms, unreadable);
+        List<LogFile> files = LogFile.in(disk, logs);
+        Replay replay = new Replay(base == null ? Tree.initial() : base, settings.recentTxns());
+        Set<String> cutOff = new LinkedHashSet<>(List.of(problem));
+        try {
+            new LogReplayer(disk, files, settings.maxRecordBytes(), replay.tree.zxid(), replay).replay();
+        } catch (StorageFailure | IOException failure) {
+            cutOff.add(String.valueOf(failure.getMessage()));
+            cutOff.addAll(laterTxns(disk, logs, settings, replay.tree.zxid()));
+        }
+        unreadable.forEach((snapshot, why) -> {
+            if (snapshot.zxid().isAfter(replay.tree.zxid())) {
+                cutOff.add("the snapshot " + snapshot + ", which has the state at " + snapshot.zxid()
+                        + ", cannot be read: " + why);
+            }
+        });
+        if (base == null && !replay.matchesLastDigest() && !(settings.trustEmptySnapshot() && unreadable.isEmpty())) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    "there is no readable snapshot in " + snapshots + ", and no log from the first txn on in " + logs);
+        }
+        return new ReadableHistory(replay.tree, timeOf(replay.last), List.copyOf(cutOff));
+    }
+
+    /// @param unreadable receives the newer snapshots, each with its problem
+    private static @Nullable Tree newestSnapshot(
+            Disk disk, Path directory, StorageSettings settings, TtlForms forms, Map<SnapshotFile, String> unreadable)
+            throws IOException {
+        TreeRecovery loader = new TreeRecovery(forms);
+        for (SnapshotFile snapshot : SnapshotFile.in(disk, directory)) {
+            try {
+                snapshot.read(disk, settings.maxRecordBytes(), loader.begin());
+                return loader.build(snapshot.zxid());
+            } catch (MalformedException | IOException failure) {
+                unreadable.put(snapshot, String.valueOf(failure.getMessage()));
+            }
+        }
+        return null;
+    }
+
+    private static List<String> laterTxns(Disk disk, Path directory, StorageSettings settings, Zxid last)
+            throws IOException {
+        List<String> clauses = new ArrayList<>();
+        for (LogSummary log : new Inspection(disk, settings.maxRecordBytes()).logs(directory)) {
+            Zxid end = log.last().orElse(log.nameZxid());
+            if (end.isAfter(last)) {
+                clauses.add(log.file() + " has later txns, at least up to " + end);
+            }
+        }
+        return clauses;
+    }
+
+    private static final class Replay implements LogReplayer.Visitor {
+        /// The hashes of the last txns, to recognize those that ZooKeeper has logged twice.
+        private final LinkedHashMap<Zxid, Integer> recent = new LinkedHashMap<>();
+
+        private final int maxRecent;
+        private Tree tree;
+        private @Nullable LoggedTxn last;
+
+        Replay(Tree base, int maxRecent) {
+            tree = base;
+            this.maxRecent = maxRecent;
+        }
+
+        @Override
+        public void covered(Entry entry) {
+            if (entry.zxid().equals(tree.zxid())) {
+                try {
+                    last = TxnCodec.decode(entry.bytes());
+                } catch (MalformedException ignored) {
+                    // The snapshot includes it, so only its time is unknown.
+                }
+            }
+        }
+
+        @Override
+        public void txn(Entry entry) {
+            LoggedTxn txn = TxnCodec.decode(entry.bytes());
+            tree = tree.apply(txn.header(), txn.txn()).tree();
+            last = txn;
+            recent.put(entry.zxid(), Arrays.hashCode(entry.bytes()));
+            if (recent.size() > maxRecent) {
+                recent.pollFirstEntry();
+            }
+        }
+
+        @Override
+        public boolean isDuplicate(Entry entry) {
+            return Integer.valueOf(Arrays.hashCode(entry.bytes())).equals(recent.get(entry.zxid()));
+        }
+
+        /// Without a snapshot, only the leader's digest shows that the log began with an empty tree.
+        boolean matchesLastDigest() {
+            return last != null && tree.digest().equals(last.digest());
+        }
+    }
+}

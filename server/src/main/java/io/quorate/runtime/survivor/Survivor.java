@@ -1,0 +1,210 @@
+package io.quorate.runtime.survivor;
+
+import io.quorate.model.Invariant;
+import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.StorageFailure.Kind;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.EpochFiles;
+import io.quorate.storage.directory.NumberFile;
+import io.quorate.storage.directory.RecoveryMarker;
+import io.quorate.storage.directory.RejoinMarker;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.directory.StoredRoster;
+import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.log.LogFile;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TtlForms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The files of a stopped server from which an ensemble continues after it has lost its majority.
+///
+/// {@link #open} locks the directories and reads them; only {@link #recover} changes them. After a crash in
+/// `recover`, the files are unchanged, or have a {@link RecoveryMarker} until both calls are repeated.
+public final class Survivor implements AutoCloseable {
+    private static final String VERSION_DIRECTORY = "version-2";
+
+    private final Disk disk;
+    private final Path snapshots;
+    private final DataDirectory directory;
+    private final RecoveryMarker marker;
+    private final ReadableHistory history;
+    private final long interruptedEpoch;
+    private final long currentEpoch;
+    private final long highestEpoch;
+    private final long recoveredEpoch;
+    private final boolean isRejoining;
+    private final boolean isInterrupted;
+
+    private Survivor(
+            Disk disk, Path dataDir, Path logDir, DataDirectory directory, StorageSettings settings, TtlForms forms)
+            throws IOException {
+        this.disk = disk;
+        snapshots = filesIn(dataDir);
+        this.directory = directory;
+        marker = new RecoveryMarker(disk, snapshots);
+        interruptedEpoch = marker.epoch();
+        history = ReadableHistory.read(disk, dataDir, logDir, settings, forms);
+        Inspection inspection = new Inspection(disk, settings.maxRecordBytes());
+        long lastEpoch = history.tree().zxid().epoch();
+        // A damaged history may lack the txns with which its current epoch began.
+        currentEpoch = history.damage().isEmpty()
+                ? Math.max(
+                        lastEpoch, inspection.currentEpoch(snapshots).number().orElse(0))
+                : lastEpoch;
+        recoveredEpoch = directory.roster().recoveredEpoch();
+        isRejoining = directory.rejoinMarker() != RejoinMarker.NONE;
+        isInterrupted = marker.exists();
+        long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), recoveredEpoch);
+        highest = Math.max(highest, inspection.acceptedEpoch(snapshots).number().orElse(0));
+        for (LogFile log : LogFile.in(disk, filesIn(logDir))) {
+            highest = Math.max(highest, log.first().epoch());
+        }
+        for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshots)) {
+            highest = Math.max(highest, snapshot.zxid().epoch());
+        }
+        highestEpoch = highest;
+    }
+
+    /// @throws StorageFailure if a server uses the directories, or they have no readable state
+    public static Survivor open(Disk disk, Path dataDir, Path logDir, StorageSettings settings, TtlForms forms) {
+        DataDirectory directory = DataDirectory.open(disk, dataDir, logDir, settings);
+        Survivor survivor = null;
+        try {
+            survivor = new Survivor(disk, dataDir, logDir, directory, settings, forms);
+            return survivor;
+        } catch (IOException failure) {
+            throw new StorageFailure(Kind.DIRECTORY, "cannot read " + filesIn(dataDir), failure);
+        } finally {
+            if (survivor == null) {
+                directory.close();
+            }
+        }
+    }
+
+    static Path filesIn(Path directory) {
+        return directory.toAbsolutePath().normalize().resolve(VERSION_DIRECTORY);
+    }
+
+    /// Includes the txns that were logged, but perhaps never committed.
+    public ReadableHistory history() {
+        return history;
+    }
+
+    /// With the last zxid, this ranks the history as an election does.
+    public long currentEpoch() {
+        return currentEpoch;
+    }
+
+    /// The highest epoch that any file names.
+    public long highestEpoch() {
+        return highestEpoch;
+    }
+
+    /// The epoch of the last recovery that this server knows of; 0 if there is none.
+    public long recoveredEpoch() {
+        return recoveredEpoch;
+    }
+
+    /// Whether the server would vote with this history if it were started.
+    public boolean mayVote() {
+        return !isRejoining && !isInterrupted && history.damage().isEmpty();
+    }
+
+    /// Whether an earlier recovery has left its {@link RecoveryMarker}.
+    public boolean isInterrupted() {
+        return isInterrupted;
+    }
+
+    /// The epoch for {@link #recover}.
+    ///
+    /// @param knownElsewhere the highest epoch that other servers have reported; 0 if there is none
+    public long nextEpoch(ServerId self, long knownElsewhere) {
+        return interruptedEpoch == highestEpoch && interruptedEpoch > knownElsewhere
+                ? interruptedEpoch
+                : RecoveryEpochs.above(Math.max(highestEpoch, knownElsewhere), self);
+    }
+
+    /// The beginning of the names under which a recovery at `epoch` keeps the old files.
+    public static String keptPrefix(long epoch) {
+        return "replaced-" + Long.toHexString(Zxid.startOf(epoch).value()) + "-";
+    }
+
+    /// Makes the readable history the state at the start of `epoch`, durably. Call it once.
+    ///
+    /// @param saveMembers writes the configuration, durably; see {@link RecoveredMembers}
+    /// @throws StorageFailure if a file cannot be written
+    public void recover(long epoch, long wallMillis, Runnable saveMembers) {
+        Invariant.check(
+                epoch > highestEpoch || (epoch == highestEpoch && epoch == interruptedEpoch),
+                "a recovery at epoch %s after epoch %s",
+                epoch,
+                highestEpoch);
+        Zxid start = Zxid.startOf(epoch);
+        try {
+            marker.write(epoch);
+            replaceEpoch(EpochFiles.ACCEPTED, epoch);
+            if (!history.tree().zxid().equals(start)) {
+                keepDamagedInstallation(epoch);
+                directory.replaceState(withoutSessions(history.tree(), start, wallMillis));
+            }
+            replaceEpoch(EpochFiles.CURRENT, epoch);
+            directory.saveRoster(new StoredRoster(
+                    epoch, Set.of(), Map.of(), directory.roster().birthMillis()));
+            directory.saveRejoin(RejoinMarker.NONE);
+            saveMembers.run();
+            marker.remove();
+        } catch (IOException failure) {
+            throw new StorageFailure(Kind.DIRECTORY, "cannot write to " + snapshots, failure);
+        }
+    }
+
+    /// Opening the directory has completed any installation that can be read.
+    private void keepDamagedInstallation(long epoch) throws IOException {
+        for (String name : disk.list(snapshots)) {
+            if (Inspection.isInstallation(name)) {
+                disk.rename(snapshots.resolve(name), snapshots.resolve(keptPrefix(epoch) + name));
+            }
+        }
+    }
+
+    /// Keeps the old file, without which no server could start on the old history again.
+    private void replaceEpoch(String name, long epoch) throws IOException {
+        Path kept = snapshots.resolve(keptPrefix(epoch) + name);
+        if (disk.exists(snapshots.resolve(name)) && !disk.exists(kept)) {
+            disk.rename(snapshots.resolve(name), kept);
+            disk.syncDirectory(snapshots);
+        }
+        new NumberFile(disk, snapshots, name).write(epoch);
+    }
+
+    /// No session may continue: the lost txns may have ended it, and given its locks to others.
+    private static Tree withoutSessions(Tree tree, Zxid start, long wallMillis) {
+        Set<SessionId> sessions = new TreeSet<>();
+        tree.sessions().keys().forEach(sessions::add);
+        tree.ephemeralOwners().forEach(sessions::add);
+        Tree closed = tree;
+        for (SessionId session : sessions) {
+            closed = closed.apply(new TxnHeader(session, 0, start, wallMillis), new Txn.CloseSession(List.of()))
+                    .tree();
+        }
+        return closed.withZxid(start);
+    }
+
+    /// Unlocks the directories.
+    @Override
+    public void close() {
+        directory.close();
+    }
+}

@@ -1,5 +1,12 @@
 package io.quorate.doctor;
 
+import io.quorate.doctor.checks.ConditionFindings;
+import java.util.stream.Stream;
+import io.quorate.model.Sentence;
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.Fields;
+import io.quorate.admin.Json;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -111,6 +118,31 @@ final class RunningFindingsTest {
         assertThat(findings.all().toString())
                 .contains("Only 1 of these 3 servers runs. Start the others", "quorate recover", "quorate restore")
                 .doesNotContain("election");
+    }
+
+    private static RunningServer reporting(RunningServer server, ConditionKind... kinds) {
+        var conditions = Stream.of(kinds)
+                .map(kind -> ConditionJson.translatable(kind.with(Sentence.of("Its words."), Sentence.of("Act."))))
+                .toList();
+        return server.with("cond", Json.of(new Fields().with(ConditionJson.LIST, conditions)));
+    }
+
+    @Test
+    void conditionsReplaceTheChecksThatWouldRepeatThem() {
+        var numbers = Map.of("mntr", "zk_synced_followers\t1\nzk_fsync_threshold_exceed_count\t2\n");
+        RunningServer leader = server(1, "leader", "0x100009005", numbers);
+        assertThat(found(leader, follower(2))).hasSize(3);
+        assertThat(found(reporting(leader), reporting(follower(2))))
+                .as("before the condition begins")
+                .containsExactly("ERROR zk1:2181: It leads 3 voters, and 1 of the 2 others are in step.");
+
+        RunningServer later = reporting(leader, ConditionKind.NO_SPARE_VOTER, ConditionKind.VOTER_MISSING);
+        assertThat(found(later, reporting(follower(2)))).isEmpty();
+        Findings findings = new Findings();
+        ConditionFindings.add(later, findings);
+        assertThat(ServerFiles.sentences(findings))
+                .containsExactlyInAnyOrder(
+                        "WARNING zk1:2181: no_spare_voter: Its words.", "ERROR zk1:2181: voter_missing: Its words.");
     }
 
     @Test

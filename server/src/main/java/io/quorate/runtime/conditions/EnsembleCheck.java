@@ -79,18 +79,24 @@ final class EnsembleCheck implements ConditionCheck {
                     Sentence.of("Wait. If it starts over again and again, read its log, and raise initLimit."));
         }
         List<ServerId> connected = connectedPeers.get();
-        long reached = status.config().voterIds().stream()
+        List<ServerId> reached = status.config().voterIds().stream()
                 .filter(voter -> voter.equals(self) || connected.contains(voter))
-                .count();
-        Sentence voters = Sentence.of("%s of %s voters can be reached", reached, status.voters());
+                .toList();
+        Sentence voters = Sentence.of("%s of %s voters can be reached", reached.size(), status.voters());
         return ConditionKind.NOT_SERVING.with(
                 status.readOnly()
                         ? Sentence.of("This server has no leader, so clients can only read: %s.", voters)
                         : Sentence.of("This server has no leader and serves no clients: %s.", voters),
-                status.rejoining().lacksQuorum()
-                        ? Sentence.of("Too many voters have lost their data: see quorate recover.")
-                        : Sentence.of(
-                                "Start the missing servers, and check their election and quorum ports. If the majority is lost for good, run quorate recover on a survivor."));
+                adviceWithoutLeader(status, reached));
+    }
+
+    private static Sentence adviceWithoutLeader(Status status, List<ServerId> reached) {
+        if (status.rejoining().lacksQuorum()) {
+            return Sentence.of("Too many voters have lost their data: see quorate recover.");
+        }
+        return status.config().isQuorum(reached)
+                ? Sentence.of("Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
+                : Sentence.of("Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.");
     }
 
     /// With an oracle, one of two voters can go on alone.

@@ -42,6 +42,7 @@ public final class SnapshotEndpoints {
     private final SnapshotRestorer restorer;
     private final EnsembleRestore ensemble;
     private final Measurements measurements;
+    private final Runnable onDownloaded;
     private final AuthorizedCommands authorized;
     private final CommandRateLimit snapshotRateLimit;
     private final CommandRateLimit restoreRateLimit;
@@ -53,6 +54,7 @@ public final class SnapshotEndpoints {
         this.restorer = restorer;
         this.ensemble = new EnsembleRestore(config, stats, restorer);
         this.measurements = stats.measurements();
+        this.onDownloaded = stats::onBackupTaken;
         this.authorized = new AuthorizedCommands(config, stats);
         this.snapshotRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
         this.restoreRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
@@ -131,6 +133,7 @@ public final class SnapshotEndpoints {
                 try (InputStream content = export.content()) {
                     content.transferTo(out);
                 }
+                onDownloaded.run();
             });
         }
         close(export);

@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.command.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerRelease;
@@ -75,7 +77,7 @@ public final class HeapCheck {
         var contents =
                 new Contents((long) znodes.getAsDouble(), (long) bytes.getAsDouble(), (long) (treeBytes + clientBytes));
         OptionalLong heap = maxHeap(server);
-        if (heap.isPresent()) {
+        if (heap.isPresent() && !ConditionQuery.reports(server, ConditionKind.HEAP_LOW) && !ConditionQuery.reports(server, ConditionKind.HEAP_FULL)) {
             compare(server.name(), heap.getAsLong(), contents, findings);
         }
         return Optional.of(contents);

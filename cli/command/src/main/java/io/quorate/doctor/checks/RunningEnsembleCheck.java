@@ -1,5 +1,9 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.command.ConditionQuery;
+import static io.quorate.command.ConditionQuery.reports;
+
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
@@ -19,6 +23,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Checks by the replies of running servers that they are one healthy, synchronised ensemble. Writes nothing.
+///
+/// What a server reports as a condition is left to {@link ConditionFindings}. Conditions begin after a delay, but an
+/// error here decides the exit code at once: so such a check is skipped only after its condition has begun.
 public final class RunningEnsembleCheck {
     private static final double SLOW_MEAN_MILLIS = 100;
     private static final double SLOW_MAX_MILLIS = 10_000;
@@ -75,7 +82,7 @@ public final class RunningEnsembleCheck {
                         server.name(),
                         "It does not answer: " + server.silence() + ".",
                         "Does it run? Is the port right, and is there a firewall between?");
-            } else if (!server.isServing()) {
+            } else if (!server.isServing() && !reports(server, ConditionKind.NOT_SERVING)) {
                 String answer = server.answers().getOrDefault("srvr", "").strip();
                 boolean looking = FourLetterWord.isNotServing(answer);
                 findings.error(
@@ -99,6 +106,9 @@ public final class RunningEnsembleCheck {
     }
 
     private String adviceWithoutLeader() {
+        if (servers.stream().anyMatch(server -> reports(server, ConditionKind.REJOINING_WITHOUT_QUORUM))) {
+            return "";
+        }
         long running = servers.stream().filter(RunningServer::isRunning).count();
         String cause = 2 * running <= servers.size()
                 ? "Only " + running + " of these " + servers.size() + " servers " + (running == 1 ? "runs" : "run")
@@ -154,7 +164,7 @@ public final class RunningEnsembleCheck {
                         all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");
             }
         }
-        if (serving.stream().anyMatch(server -> server.is("read-only"))) {
+        if (serving.stream().anyMatch(server -> server.is("read-only") && !reports(server, ConditionKind.NOT_SERVING))) {
             findings.error(
                     names("read-only"), "It has no leader and only lets clients read.", "See the other findings.");
         }
@@ -171,7 +181,7 @@ public final class RunningEnsembleCheck {
         for (RunningServer server : serving) {
             OptionalDouble synced = server.metric("synced_followers");
             long voters = server.voters();
-            if (server.is("leader") && synced.isPresent() && voters > 0 && synced.getAsDouble() < voters - 1) {
+            if (server.is("leader") && synced.isPresent() && voters > 0 && synced.getAsDouble() < voters - 1 && !reports(server, ConditionKind.VOTER_MISSING)) {
                 findings.error(
                         server.name(),
                         "It leads " + voters + " voters, and " + (long) synced.getAsDouble() + " of the " + (voters - 1)
@@ -193,7 +203,7 @@ public final class RunningEnsembleCheck {
         for (RunningServer server : serving) {
             Zxid zxid = server.zxid().orElse(highest);
             long behind = highest.value() - zxid.value();
-            if (epochs.size() == 1 && behind > 10_000) {
+            if (epochs.size() == 1 && behind > 10_000 && !ConditionQuery.coversLagOf(server, servers)) {
                 findings.warning(
                         server.name(),
                         "It is at " + zxid + ", " + behind + " txns behind " + highest + ".",
@@ -321,9 +331,13 @@ public final class RunningEnsembleCheck {
                     server.outstanding().getAsLong() + " requests wait to be done.",
                     "It is overloaded, or waits for its disk or its leader.");
         }
-        counted(server, "digest_mismatches_count", "txns left a tree that was not the leader's", Severity.ERROR);
+        if (!server.version().map(ServerRelease::isQuorate).orElse(false)) {
+            counted(server, "digest_mismatches_count", "txns left a tree that was not the leader's", Severity.ERROR);
+        }
         counted(server, "unrecoverable_error_count", "times it met what it could not go on after", Severity.ERROR);
-        counted(server, "fsync_threshold_exceed_count", "flushes of the log took longer than a second", Severity.NOTE);
+        if (!ConditionQuery.wereReported(server)) {
+            counted(server, "fsync_threshold_exceed_count", "flushes of the log took longer than a second", Severity.NOTE);
+        }
         OptionalDouble open = server.metric("open_file_descriptor_count");
         OptionalDouble most = server.metric("max_file_descriptor_count");
         long refused =

@@ -1,21 +1,20 @@
 package io.quorate.doctor;
 
-import io.quorate.doctor.checks.ConditionFindings;
-import java.util.stream.Stream;
-import io.quorate.model.Sentence;
-import io.quorate.admin.conditions.ConditionKind;
-import io.quorate.admin.conditions.ConditionJson;
-import io.quorate.admin.Fields;
-import io.quorate.admin.Json;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.Fields;
+import io.quorate.admin.Json;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
 import io.quorate.doctor.checks.ClockCheck;
+import io.quorate.doctor.checks.ConditionFindings;
 import io.quorate.doctor.checks.RunningEnsembleCheck;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.model.Sentence;
 import io.quorate.probe.RunningServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,6 +30,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

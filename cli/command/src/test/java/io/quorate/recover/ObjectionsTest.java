@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 final class ObjectionsTest {
     private static MemberState reply(int id, ServerState state, long epoch, Zxid last, boolean rejoining) {
         var vote = new Vote(new ServerId(id), last, 1, epoch);
-        var report = new PeerReport(rejoining, 0, 0, 0, List.of());
+        var report = new PeerReport(rejoining, 0, 0, 0, 0, List.of());
         return MemberState.of(new ServerId(id), new ElectionNotification(state, vote, 2, "", 0, false, report));
     }
 

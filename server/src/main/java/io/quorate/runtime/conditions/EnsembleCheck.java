@@ -95,8 +95,10 @@ final class EnsembleCheck implements ConditionCheck {
             return Sentence.of("Too many voters have lost their data: see quorate recover.");
         }
         return status.config().isQuorum(reached)
-                ? Sentence.of("Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
-                : Sentence.of("Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.");
+                ? Sentence.of(
+                        "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
+                : Sentence.of(
+                        "Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.");
     }
 
     /// With an oracle, one of two voters can go on alone.

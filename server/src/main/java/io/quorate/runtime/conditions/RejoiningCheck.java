@@ -32,7 +32,8 @@ final class RejoiningCheck implements ConditionCheck {
         Sentence sentence = switch (now.reason()) {
             case EMPTY -> Sentence.of("This server has lost its data, and is rejoining.");
             case DAMAGED -> Sentence.of("This server has damaged files, and is rejoining.");
-            case SUPERSEDED -> Sentence.of("This server has a history that the ensemble has abandoned, and is rejoining.");
+            case SUPERSEDED ->
+                Sentence.of("This server has a history that the ensemble has abandoned, and is rejoining.");
             case NONE ->
                 now.servers().size() == 1
                         ? Sentence.of(

@@ -77,7 +77,9 @@ public final class HeapCheck {
         var contents =
                 new Contents((long) znodes.getAsDouble(), (long) bytes.getAsDouble(), (long) (treeBytes + clientBytes));
         OptionalLong heap = maxHeap(server);
-        if (heap.isPresent() && !ConditionQuery.reports(server, ConditionKind.HEAP_LOW) && !ConditionQuery.reports(server, ConditionKind.HEAP_FULL)) {
+        if (heap.isPresent()
+                && !ConditionQuery.reports(server, ConditionKind.HEAP_LOW)
+                && !ConditionQuery.reports(server, ConditionKind.HEAP_FULL)) {
             compare(server.name(), heap.getAsLong(), contents, findings);
         }
         return Optional.of(contents);

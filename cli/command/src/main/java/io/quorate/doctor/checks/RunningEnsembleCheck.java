@@ -1,9 +1,9 @@
 package io.quorate.doctor.checks;
 
-import io.quorate.admin.conditions.ConditionKind;
-import io.quorate.command.ConditionQuery;
 import static io.quorate.command.ConditionQuery.reports;
 
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.command.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
@@ -164,7 +164,8 @@ public final class RunningEnsembleCheck {
                         all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");
             }
         }
-        if (serving.stream().anyMatch(server -> server.is("read-only") && !reports(server, ConditionKind.NOT_SERVING))) {
+        if (serving.stream()
+                .anyMatch(server -> server.is("read-only") && !reports(server, ConditionKind.NOT_SERVING))) {
             findings.error(
                     names("read-only"), "It has no leader and only lets clients read.", "See the other findings.");
         }
@@ -181,7 +182,11 @@ public final class RunningEnsembleCheck {
         for (RunningServer server : serving) {
             OptionalDouble synced = server.metric("synced_followers");
             long voters = server.voters();
-            if (server.is("leader") && synced.isPresent() && voters > 0 && synced.getAsDouble() < voters - 1 && !reports(server, ConditionKind.VOTER_MISSING)) {
+            if (server.is("leader")
+                    && synced.isPresent()
+                    && voters > 0
+                    && synced.getAsDouble() < voters - 1
+                    && !reports(server, ConditionKind.VOTER_MISSING)) {
                 findings.error(
                         server.name(),
                         "It leads " + voters + " voters, and " + (long) synced.getAsDouble() + " of the " + (voters - 1)
@@ -336,7 +341,11 @@ public final class RunningEnsembleCheck {
         }
         counted(server, "unrecoverable_error_count", "times it met what it could not go on after", Severity.ERROR);
         if (!ConditionQuery.wereReported(server)) {
-            counted(server, "fsync_threshold_exceed_count", "flushes of the log took longer than a second", Severity.NOTE);
+            counted(
+                    server,
+                    "fsync_threshold_exceed_count",
+                    "flushes of the log took longer than a second",
+                    Severity.NOTE);
         }
         OptionalDouble open = server.metric("open_file_descriptor_count");
         OptionalDouble most = server.metric("max_file_descriptor_count");

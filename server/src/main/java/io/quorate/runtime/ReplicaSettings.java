@@ -10,7 +10,14 @@ public final class ReplicaSettings {
     /// The txn cache gets 1/64 of the heap. Sending it to a learner briefly takes a few times as much.
     private static final int TXN_CACHE_SHARE = 64;
 
+    /// A small heap gives it more, up to this share.
+    private static final int MAX_TXN_CACHE_SHARE = 24;
+
     private ReplicaSettings() {}
+
+    private static long txnCacheBytes(long heapBytes) {
+        return Math.clamp(Settings.MIN_TXN_CACHE_BYTES, heapBytes / TXN_CACHE_SHARE, heapBytes / MAX_TXN_CACHE_SHARE);
+    }
 
     public static Settings of(ServerConfig config, long seed) {
         ServerConfig.Membership membership = config.membership();
@@ -26,7 +33,7 @@ public final class ReplicaSettings {
                 timing.maxSessionTimeoutMillis(),
                 config.storage().snapshotLimits(),
                 config.storage().recentTxns(),
-                Math.max(Settings.MIN_TXN_CACHE_BYTES, Runtime.getRuntime().maxMemory() / TXN_CACHE_SHARE),
+                txnCacheBytes(Runtime.getRuntime().maxMemory()),
                 TxnSizeLimits.of(config, System.getProperties()),
                 membership.service(),
                 config.auth(),

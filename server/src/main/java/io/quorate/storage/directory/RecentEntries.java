@@ -11,7 +11,8 @@ import java.util.zip.CRC32C;
 /// record is always kept.
 final class RecentEntries {
     /// A learner that has missed more is served from the log files, or gets a snapshot.
-    private static final long MAX_BYTES = 8L << 20;
+    private static final long MAX_BYTES =
+            Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 24);
 
     /// Replaces a record that exceeds the byte limit. It is enough to recognize a duplicate.
     private record Fingerprint(Zxid zxid, int length, long checksum) {

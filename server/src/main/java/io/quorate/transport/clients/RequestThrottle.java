@@ -27,6 +27,7 @@ final class RequestThrottle {
 
     private volatile TransportSettings.Requests limits;
     private final long exchangesLimit;
+    private final long mediumLimit;
     private final long largeLimit;
     private final AtomicInteger inFlight;
     private final AtomicLong reserved = new AtomicLong();
@@ -48,6 +49,7 @@ final class RequestThrottle {
         this.limits = settings.requests();
         this.exchangesLimit = settings.memory().output() / 2;
         this.largeLimit = settings.memory().largeRequests();
+        this.mediumLimit = Math.min(exchangesLimit, largeLimit);
         this.inFlight = inFlight;
     }
 
@@ -66,7 +68,7 @@ final class RequestThrottle {
     boolean isBusy() {
         int outstanding = inFlight.get();
         return outstanding > limits.outstanding()
-                || mediumBytes.get() > exchangesLimit
+                || mediumBytes.get() > mediumLimit
                 || (outstanding > ALWAYS_ALLOWED_REQUESTS && outstanding * averageBytes > exchangesLimit);
     }
 

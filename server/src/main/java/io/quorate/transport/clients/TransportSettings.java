@@ -47,17 +47,18 @@ public record TransportSettings(
     ///
     /// @param outputPerConnection the maximum unread output of one client; above it, the connection is closed
     /// @param output the maximum unread output of all clients; above it, slow readers are closed
-    /// @param largeRequests the maximum size of large requests arriving or in flight; above it, further ones wait
+    /// @param largeRequests the maximum size of large requests arriving or in flight; above it, further ones wait.
+    ///     Medium requests may take as much again
     public record Memory(long outputPerConnection, long output, long largeRequests) {
         private static final long MAX_PER_CONNECTION = 128L << 20;
-        private static final long MIN_LARGE_REQUESTS = 8L << 20;
+
+        /// Until a write is committed, each server holds it twice, and the collector may waste as much again. The
+        /// writes of all servers add up.
+        private static final int REQUEST_SHARE = 32;
 
         /// The limits for a given heap size.
         static Memory of(long heapBytes) {
-            return new Memory(
-                    Math.min(MAX_PER_CONNECTION, heapBytes / 4),
-                    heapBytes / 4,
-                    Math.max(MIN_LARGE_REQUESTS, heapBytes / 8));
+            return new Memory(Math.min(MAX_PER_CONNECTION, heapBytes / 4), heapBytes / 4, heapBytes / REQUEST_SHARE);
         }
     }
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// next chunk and queues it for the others. A reader that falls too far behind continues with its own encoder,
 /// so a slow learner costs the others little time and bounded memory.
 public final class SharedSnapshotEncodings {
-    private static final int WINDOW_BYTES = 16 << 20;
+    private static final int WINDOW_BYTES =
+            (int) Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     /// The total wait for slow readers, per encoding. Even learners of equal speed drift apart at each GC pause.
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);

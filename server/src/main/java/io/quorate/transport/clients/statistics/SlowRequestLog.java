@@ -1,5 +1,6 @@
 package io.quorate.transport.clients.statistics;
 
+import io.quorate.metrics.LongPaths;
 import io.quorate.transport.LimitedWarnings;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ public final class SlowRequestLog {
         warnings.warn(
                 "{}{} took {} ms, for session {} at {}",
                 slow.request().op(),
-                path == null ? "" : " of " + path,
+                path == null ? "" : " of " + LongPaths.shortened(path),
                 TimeUnit.NANOSECONDS.toMillis(slow.answeredNanos() - slow.arrivedNanos()),
                 slow.session(),
                 slow.client());

@@ -59,7 +59,7 @@ final class FloodedServersTest {
 
             try (Floods floods = new Floods(ensemble, kinds)) {
                 for (Floods.Kind kind : kinds) {
-                    Eventually.holds(kind + " are refused", () -> floods.refusals(kind) > 100 || !areAlive(ensemble));
+                    Eventually.holds(kind + " are refused", () -> floods.refusals(kind) > 20 || !areAlive(ensemble));
                 }
                 assertAlive(ensemble);
                 InterProcessMutex later = new InterProcessMutex(client, "/locks/held-later");

@@ -34,7 +34,7 @@ final class Floods implements AutoCloseable {
         LARGE_VALUES(20),
         WATCHES(100),
         CREDENTIALS(1),
-        SESSIONS(1);
+        SESSIONS(32);
 
         private final int inFlight;
 
@@ -47,7 +47,7 @@ final class Floods implements AutoCloseable {
         }
     }
 
-    private static final int SESSION_TIMEOUT_MILLIS = 20_000;
+    private static final int SESSION_TIMEOUT_MILLIS = 60_000;
     private static final int LARGE_ZNODES = 600;
     private static final byte[] LARGE = new byte[530_000];
     private static final byte[] MEDIUM = new byte[10_000];
@@ -71,8 +71,11 @@ final class Floods implements AutoCloseable {
             }
         }
         for (Kind kind : kinds) {
-            ensemble.members()
-                    .forEach(member -> threads.add(Thread.ofPlatform().daemon().start(() -> run(kind, member))));
+            for (Member member : ensemble.members()) {
+                for (int i = 0; i < (kind == Kind.SESSIONS ? kind.inFlight : 1); i++) {
+                    threads.add(Thread.ofPlatform().daemon().start(() -> run(kind, member)));
+                }
+            }
         }
     }
 
@@ -113,7 +116,7 @@ final class Floods implements AutoCloseable {
         } catch (IOException e) {
             onRefused(kind);
             // Leaves ports and CPU time for the other clients.
-            Thread.sleep(20);
+            Thread.sleep(500);
         }
     }
 

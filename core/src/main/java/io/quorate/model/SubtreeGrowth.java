@@ -1,7 +1,7 @@
 package io.quorate.model;
 
-/// The znodes at and below `path` that were recently created or changed.
+/// A subtree that holds much of what was recently created or changed.
 ///
 /// @param path cut off if it is very long
-/// @param bytes their logical size
+/// @param bytes the logical size of all its znodes, old and new
 public record SubtreeGrowth(String path, long bytes, long znodes) {}

@@ -18,6 +18,9 @@ import java.util.List;
 /// Each operation becomes one member of the txn. The exception is removeRecursive, which becomes several
 /// deletes followed by a check, unless the multi fails.
 final class Multi {
+    /// Only the last tree is needed. Each earlier one holds copied pages, many times the size of its operation.
+    private static final int MAX_KEPT_TREES = 32;
+
     private Multi() {}
 
     static Txn prepare(Request.Multi request, Caller caller, WriteContext context) {
@@ -41,6 +44,10 @@ final class Multi {
             if (!failed) {
                 applied.add(tree.apply(header, txn));
                 tree = applied.getLast().tree();
+                if (applied.size() > MAX_KEPT_TREES) {
+                    Applied previous = applied.get(applied.size() - 2);
+                    applied.set(applied.size() - 2, new Applied(context.tree(), previous.result(), previous.changes()));
+                }
             }
         }
         Txn.Multi multi = new Txn.Multi(parts(members, failed));

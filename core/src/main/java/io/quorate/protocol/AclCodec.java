@@ -55,7 +55,7 @@ public final class AclCodec {
         if (scheme == null || (id == null && !scheme.equals(Identity.AUTH))) {
             return null;
         }
-        return new Acl(permissions, new Identity(scheme, id == null ? "" : id));
+        return new Acl(permissions, identity(scheme, id == null ? "" : id));
     }
 
     public static void write(@Nullable List<? extends @Nullable Acl> acl, JuteWriter out) {
@@ -77,7 +77,13 @@ public final class AclCodec {
     }
 
     public static Identity readIdentity(JuteReader in) {
-        return new Identity(in.readNonNullString("scheme of an identity"), in.readNonNullString("id of an identity"));
+        return identity(in.readNonNullString("scheme of an identity"), in.readNonNullString("id of an identity"));
+    }
+
+    /// Shares `world:anyone`, which would otherwise be over a third of each small create in a large multi.
+    private static Identity identity(String scheme, String id) {
+        Identity anyone = Identity.ANYONE;
+        return anyone.scheme().equals(scheme) && anyone.id().equals(id) ? anyone : new Identity(scheme, id);
     }
 
     public static void writeIdentity(Identity identity, JuteWriter out) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// The logical size of the tree, and the limit at which the leader refuses growth.
 ///
 /// @param limitBytes the smallest limit of all members; 0 for no limit
-/// @param limitingServer the member with that limit
+/// @param limitingServer the member with that limit; null if no member has a larger one
 /// @param full whether growth is refused: the tree has reached the limit, or this server leads and has just refused
 ///     a large write
 /// @param refusedWrites the writes that this server has refused as a leader, since its start

@@ -17,11 +17,15 @@ public final class GrownSubtrees {
 
     private static final int MAX_PATH_CHARS = 200;
 
-    /// A znode on the way from the root, with the growth of its visited descendants that is not named yet.
+    /// A znode on the way from the root, with the sums for itself and its visited descendants.
     private static final class Level {
         final Znode znode;
         final int pathBytes;
         final Iterator<Znode> children;
+
+        /// Without the subtrees that are named already.
+        long grownBytes;
+
         long bytes;
         long znodes;
 
@@ -40,8 +44,8 @@ public final class GrownSubtrees {
         this.since = since;
     }
 
-    /// Returns the deepest subtrees with at least a quarter of the growth each, largest first. A subtree does not
-    /// include the growth of another one inside it.
+    /// Returns the deepest subtrees with at least a quarter of the growth each, largest first. Growth counts
+    /// for only one of them.
     public static List<SubtreeGrowth> of(Tree tree, Zxid since) {
         GrownSubtrees search = new GrownSubtrees(since);
         long totalBytes = search.walk(tree.root(), Long.MAX_VALUE);
@@ -60,18 +64,18 @@ public final class GrownSubtrees {
                 visit(level, level.children.next());
                 continue;
             }
-            if (level.bytes >= minBytes) {
+            if (level.grownBytes >= minBytes) {
                 found.add(new SubtreeGrowth(currentPath(), level.bytes, level.znodes));
-                level.bytes = 0;
-                level.znodes = 0;
+                level.grownBytes = 0;
             }
             levels.pop();
             if (!levels.isEmpty()) {
+                levels.element().grownBytes += level.grownBytes;
                 levels.element().bytes += level.bytes;
                 levels.element().znodes += level.znodes;
             }
         }
-        return top.bytes;
+        return top.grownBytes;
     }
 
     /// A leaf counts for its parent: the name of one of many znodes would not help.
@@ -81,10 +85,12 @@ public final class GrownSubtrees {
         if (znode.childCount() > 0) {
             levels.push(new Level(znode, pathBytes));
         }
+        Level level = levels.element();
+        long bytes = MemoryCost.ofZnode(pathBytes, nameBytes, znode.dataLength(), znode.storedAcl());
+        level.bytes += bytes;
+        level.znodes++;
         if (znode.storedStat().mzxid() > since.value()) {
-            Level level = levels.element();
-            level.bytes += MemoryCost.ofZnode(pathBytes, nameBytes, znode.dataLength(), znode.storedAcl());
-            level.znodes++;
+            level.grownBytes += bytes;
         }
     }
 

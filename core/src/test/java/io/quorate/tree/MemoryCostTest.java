@@ -107,7 +107,7 @@ final class MemoryCostTest {
         List<SubtreeGrowth> grown = GrownSubtrees.of(tree, since);
 
         assertThat(grown).extracting(SubtreeGrowth::path).containsExactly("/app/queue", "/jobs");
-        assertThat(grown).extracting(SubtreeGrowth::znodes).containsExactly(50L, 100L);
+        assertThat(grown).extracting(SubtreeGrowth::znodes).containsExactly(51L, 101L);
         assertThat(GrownSubtrees.of(tree, Zxid.ZERO))
                 .extracting(SubtreeGrowth::path)
                 .containsExactly("/old");

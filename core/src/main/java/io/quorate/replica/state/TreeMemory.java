@@ -32,6 +32,7 @@ public final class TreeMemory {
     private MemoryLimit limit = MemoryLimit.NONE;
 
     private @Nullable ServerId limitingServer;
+    private boolean limitsDiffer;
     private @Nullable Configurations configurations;
     private Map<ServerId, Long> reported = Map.of();
 
@@ -72,6 +73,7 @@ public final class TreeMemory {
         limits.put(self, ownBytes);
         limit = MemoryLimit.NONE;
         limitingServer = null;
+        limitsDiffer = limits.values().stream().distinct().count() > 1;
         limits.forEach((server, bytes) -> {
             if (bytes > 0 && bytes < limit.bytes()) {
                 limit = new MemoryLimit(bytes);
@@ -115,7 +117,7 @@ public final class TreeMemory {
         return new MemoryUse(
                 bytes,
                 limitingServer == null ? 0 : limitBytes,
-                limitingServer,
+                limitsDiffer ? limitingServer : null,
                 bytes >= limitBytes || justRefused,
                 refusedWrites,
                 older.zxid,

@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 final class GrowthReport {
     private static final Logger LOG = LoggerFactory.getLogger(GrowthReport.class);
 
+    /// Just below the size at which the condition `heap_low` begins.
+    private static final int MIN_PERCENT = 78;
+
     /// The search is repeated when the tree has changed by this share of the limit.
     private static final int CHANGE_SHARE = 64;
 
@@ -44,7 +47,7 @@ final class GrowthReport {
     /// Called on the replica thread after each batch.
     void onStatus(MemoryUse memory, Tree tree) {
         long bytes = memory.usedBytes();
-        if (memory.limitBytes() == 0 || bytes < memory.limitBytes() / 4 * 3) {
+        if (memory.limitBytes() == 0 || bytes < memory.limitBytes() / 100 * MIN_PERCENT) {
             if (searchedAtBytes != 0 && !searching) {
                 searchedAtBytes = 0;
                 subtrees = List.of();

@@ -20,6 +20,9 @@ final class ConnectionLimits {
 
     private static final int FIRST_EXPECTED_BYTES = 256 << 10;
 
+    /// The replica closes a connection whose distinct credentials are larger.
+    private static final int MAX_CREDENTIAL_BYTES = 512 << 10;
+
     private final RequestThrottle requestThrottle;
 
     private long expectedReplyBytes = FIRST_EXPECTED_BYTES;
@@ -33,6 +36,13 @@ final class ConnectionLimits {
 
     /// When the buffered requests began to wait for the throttle; 0 if they have not waited.
     private long waitingSinceNanos;
+
+    /// The size of the connection's auth requests. A write carries all credentials to the leader, and an `auth` ACL
+    /// copies them into its txn, so they count for each request in flight.
+    private int credentialBytes;
+
+    private int inFlight;
+    private long overheadBytes;
 
     ConnectionLimits(RequestThrottle requestThrottle) {
         this.requestThrottle = requestThrottle;
@@ -86,6 +96,10 @@ final class ConnectionLimits {
     ///     the first
     boolean begin(int length, OpCode op) {
         requestThrottle.begin(length);
+        if (op == OpCode.AUTH) {
+            credentialBytes = (int) Math.min(MAX_CREDENTIAL_BYTES, (long) credentialBytes + length);
+        }
+        setInFlight(inFlight + 1);
         reservedBytes = 0;
         int maxWaitMillis = requestThrottle.limits().maxWaitMillis();
         boolean late = maxWaitMillis > 0
@@ -105,6 +119,16 @@ final class ConnectionLimits {
         expectedReplyBytes = Math.max(replyBytes, expectedReplyBytes - expectedReplyBytes / 8);
         requestThrottle.recordExchange(length + replyBytes);
         requestThrottle.end(length);
+        setInFlight(Math.max(0, inFlight - 1));
+    }
+
+    private void setInFlight(int requests) {
+        inFlight = requests;
+        if (credentialBytes > RequestThrottle.SMALL_BYTES) {
+            long bytes = (long) requests * credentialBytes;
+            requestThrottle.addOverhead(bytes - overheadBytes);
+            overheadBytes = bytes;
+        }
     }
 
     /// Releases the capacity of a closed connection.
@@ -113,6 +137,7 @@ final class ConnectionLimits {
     void release(int... abandoned) {
         requestThrottle.releaseReservation(reservedBytes);
         reservedBytes = 0;
+        setInFlight(0);
         for (int length : abandoned) {
             requestThrottle.end(length);
         }

@@ -11,7 +11,7 @@ final class RequestThrottle {
     static final int LARGE_BYTES = 64 << 10;
 
     /// Shorter requests are limited only by count, which needs no extra accounting.
-    private static final int SMALL_BYTES = 1 << 10;
+    static final int SMALL_BYTES = 1 << 10;
 
     /// Each reply frees little capacity, and a connection that finds none goes back to the end of the queue.
     private static final int MAX_WAKEUPS = 16;
@@ -121,6 +121,11 @@ final class RequestThrottle {
         }
         releaseReservation(bytes);
         endLarge(bytes);
+    }
+
+    /// Counts memory that requests in flight take beyond their own bytes; negative to release it.
+    void addOverhead(long bytes) {
+        mediumBytes.addAndGet(bytes);
     }
 
     private static boolean isMedium(int bytes) {

@@ -47,6 +47,21 @@ class RequestThrottleTest {
     }
 
     @Test
+    void largeCredentialsCountForEachRequestInFlight() {
+        RequestThrottle requestThrottle = requestThrottle(settings, 200);
+        ConnectionLimits connection = new ConnectionLimits(requestThrottle);
+        connection.begin(60_000, OpCode.AUTH);
+        connection.onReply(60_000, 20);
+        for (int i = 0; i < 1000; i++) {
+            connection.begin(50, OpCode.SET_DATA);
+        }
+
+        assertThat(requestThrottle.isBusy()).isTrue();
+        connection.release();
+        assertThat(requestThrottle.isBusy()).isFalse();
+    }
+
+    @Test
     void aLowerConfiguredLimitApplies() {
         assertLimit(requestThrottle(settings.withOutstandingLimits(1000, 10), 200), 10, 1);
     }

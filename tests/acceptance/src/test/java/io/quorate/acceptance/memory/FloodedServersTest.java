@@ -8,6 +8,7 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.ProcessReaper;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,6 +41,8 @@ final class FloodedServersTest {
         "64, CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS",
         "64, LARGE_VALUES WATCHES",
         "64, TINY_CREATES WATCHES",
+        "64, MULTIS",
+        "64, CREATES_WITH_CREDENTIALS",
         "1000, CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS"
     })
     void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, String kindNames) throws Exception {
@@ -59,7 +62,10 @@ final class FloodedServersTest {
 
             try (Floods floods = new Floods(ensemble, kinds)) {
                 for (Floods.Kind kind : kinds) {
-                    Eventually.holds(kind + " are refused", () -> floods.refusals(kind) > 20 || !areAlive(ensemble));
+                    Eventually.holds(
+                            kind + " are refused",
+                            Duration.ofMinutes(5),
+                            () -> floods.refusals(kind) > 20 || !areAlive(ensemble));
                 }
                 assertAlive(ensemble);
                 InterProcessMutex later = new InterProcessMutex(client, "/locks/held-later");

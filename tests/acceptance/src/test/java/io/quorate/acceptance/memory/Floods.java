@@ -16,6 +16,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -30,6 +31,10 @@ final class Floods implements AutoCloseable {
         TINY_CREATES(500),
         EPHEMERALS(100),
         ACLS(4),
+        /// As many operations as a request can hold.
+        MULTIS(4),
+        /// Every write of a follower's client carries all its credentials to the leader.
+        CREATES_WITH_CREDENTIALS(500),
         /// Overwrites one znode after the other, with the size that wastes most of a region of the collector.
         LARGE_VALUES(20),
         WATCHES(100),
@@ -106,7 +111,7 @@ final class Floods implements AutoCloseable {
         try (RawSession session = new RawSession(member, SESSION_TIMEOUT_MILLIS)) {
             int error = 0;
             while (kind == Kind.CREDENTIALS && error == 0 && !stopped) {
-                byte[] user = (numbers.incrementAndGet() + LONG_NAME + ":secret").getBytes(StandardCharsets.UTF_8);
+                byte[] user = newUser();
                 error = session.ask(ZooDefs.OpCode.auth, out -> new AuthPacket(0, "digest", user).serialize(out, ""))
                         .error();
             }
@@ -122,6 +127,9 @@ final class Floods implements AutoCloseable {
 
     private void useClient(Kind kind, Member member) throws InterruptedException {
         try (StockClient client = StockClient.readWrite(member.address(), SESSION_TIMEOUT_MILLIS)) {
+            for (int i = 0; i < 40 && kind == Kind.CREATES_WITH_CREDENTIALS; i++) {
+                client.zk().addAuthInfo("digest", newUser());
+            }
             Semaphore slots = new Semaphore(kind.inFlight);
             while (!stopped && client.zk().getState().isAlive()) {
                 slots.acquire();
@@ -140,7 +148,8 @@ final class Floods implements AutoCloseable {
         String path = kind.path() + "/" + number;
         List<ACL> open = ZooDefs.Ids.OPEN_ACL_UNSAFE;
         switch (kind) {
-            case CREATES -> create(zk, path, MEDIUM, open, CreateMode.PERSISTENT, done);
+            case CREATES, CREATES_WITH_CREDENTIALS -> create(zk, path, MEDIUM, open, CreateMode.PERSISTENT, done);
+            case MULTIS -> zk.multi(tinyCreates(path), (code, _, _, _) -> done.accept(code), null);
             case TINY_CREATES -> create(zk, path, new byte[1], open, CreateMode.PERSISTENT, done);
             case EPHEMERALS -> create(zk, path, new byte[100], open, CreateMode.EPHEMERAL, done);
             case ACLS -> create(zk, path, new byte[1], longAcl(number), CreateMode.PERSISTENT, done);
@@ -159,6 +168,17 @@ final class Floods implements AutoCloseable {
     private static void create(
             ZooKeeper zk, String path, byte[] data, List<ACL> acl, CreateMode mode, IntConsumer done) {
         zk.create(path, data, acl, mode, (code, _, _, _) -> done.accept(code), null);
+    }
+
+    private byte[] newUser() {
+        return (numbers.incrementAndGet() + LONG_NAME + ":secret").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static List<Op> tinyCreates(String prefix) {
+        return IntStream.range(0, 13_000)
+                .mapToObj(i ->
+                        Op.create(prefix + "-" + i, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                .toList();
     }
 
     private static List<ACL> longAcl(long number) {

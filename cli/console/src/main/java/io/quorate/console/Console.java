@@ -23,6 +23,7 @@ final class Console implements ConsolePages {
 
     private final RecentEvents events;
     private final EnsemblePage ensemble;
+    private final SamplesPage samples;
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
     private final PasswordCheck signIn;
@@ -43,6 +44,7 @@ final class Console implements ConsolePages {
         this.leader = new LeaderChange(stats, config.auth(), visitors);
         this.changes = config.admin().changes();
         this.host = config.admin().host();
+        this.samples = new SamplesPage(stats);
     }
 
     @Override
@@ -122,6 +124,7 @@ final class Console implements ConsolePages {
             case "ensemble" -> ensemble.fields();
             case "leader" -> leader.answer(request);
             case "news" -> new Fields().with("news", events.fields());
+            case "samples" -> samples.answer(request);
             case "sessions" -> sessions.answer(request);
             case "visitor" -> signIn.check(request);
             case "backups" -> backups.fields();
@@ -137,6 +140,7 @@ final class Console implements ConsolePages {
 
     @Override
     public void close() {
+        samples.close();
         znodes.close();
     }
 }

@@ -2,9 +2,12 @@ package io.quorate.console;
 
 import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.client.ConnectString;
 import io.quorate.client.ServerAddress;
 import io.quorate.console.PeerReplies.Port;
+import io.quorate.model.ServerId;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.util.ArrayList;
@@ -15,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The servers of the ensemble: roles, zxids and connections, and how long ago each of them replied.
+/// The servers of the ensemble: roles, zxids, connections and conditions, and how long ago each of them replied.
 final class EnsemblePage {
     private final ServerStats stats;
     private final boolean changes;
@@ -63,7 +66,13 @@ final class EnsemblePage {
                 .with(
                         "majority",
                         status.config().groups() == null ? status.config().majority() : null)
+                .with("in_sync", status.inSync().stream().map(ServerId::value).toList())
+                .with("conditions", translatable(stats.conditions()))
                 .with("servers", servers);
+    }
+
+    private static List<?> translatable(List<Condition> conditions) {
+        return conditions.stream().map(ConditionJson::translatable).toList();
     }
 
     /// Null if the list of servers does not contain its client address.
@@ -107,6 +116,9 @@ final class EnsemblePage {
         }
         fields.with("silent_millis", reply.silentMillis())
                 .with("silence", reply.silentMillis() == 0 ? "" : "no answer");
+        if (reply.conditions() != null) {
+            fields.with("conditions", translatable(reply.conditions()));
+        }
         var server = reply.server();
         if (server == null) {
             return fields.with("serving", false).with("connections", 0);

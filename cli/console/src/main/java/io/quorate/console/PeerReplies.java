@@ -1,20 +1,24 @@
 package io.quorate.console;
 
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.client.ServerAddress;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The last replies of the other servers to `srvr`, and now and then to `hash`. A server that hangs does not delay the
-/// replies of the others.
+/// The last replies of the other servers to `srvr` and `cond`, and now and then to `hash`. A server that hangs does
+/// not delay the replies of the others.
 final class PeerReplies {
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -22,6 +26,9 @@ final class PeerReplies {
     private static final int WAIT_MILLIS = 500;
 
     private static final long DIGESTS_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /// The pause after a server has not understood `cond`, as it logs a warning each time.
+    private static final long CONDITIONS_RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Port, Peer> peers = new HashMap<>();
     private final PeerProbe secure;
@@ -35,17 +42,27 @@ final class PeerReplies {
 
     /// @param server its last reply; null if there was none
     /// @param silentMillis 0 if it has replied to the last question
-    record Reply(@Nullable RunningServer server, long silentMillis) {}
+    /// @param conditions null if they are unknown
+    record Reply(
+            @Nullable RunningServer server,
+            long silentMillis,
+            @Nullable List<Condition> conditions) {}
 
     private static final class Peer {
-        /// Only the polling thread uses these two fields, and there is only one such thread at a time.
+        /// Only the polling thread uses these three fields, and there is only one such thread at a time.
         private volatile @Nullable String digests;
 
         private volatile long digestsNanos;
+        private volatile long conditionsDueNanos = System.nanoTime();
         private final Port port;
         private @Nullable RunningServer last;
-        private long heardNanos = System.nanoTime();
+        private @Nullable List<Condition> conditions;
         private long askedNanos;
+
+        /// The first question since its last reply. Servers are only asked while a page is open, so that reply may be
+        /// much older than the silence.
+        private long unansweredNanos;
+
         private boolean asking;
         private boolean silent;
 
@@ -59,22 +76,26 @@ final class PeerReplies {
             }
             asking = true;
             askedNanos = System.nanoTime();
+            if (!silent) {
+                unansweredNanos = askedNanos;
+            }
             return true;
         }
 
-        private synchronized void end(RunningServer server) {
+        private synchronized void end(RunningServer server, @Nullable List<Condition> reported) {
+            conditions = reported;
             asking = false;
             silent = !server.isRunning();
             if (!silent) {
                 last = server;
-                heardNanos = System.nanoTime();
             }
         }
 
         private synchronized Reply reply() {
             long now = System.nanoTime();
             boolean late = asking && now - askedNanos > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
-            return new Reply(last, silent || late ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - heardNanos)) : 0);
+            long silentMillis = silent || late ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - unansweredNanos)) : 0;
+            return new Reply(last, silentMillis, conditions);
         }
     }
 
@@ -92,8 +113,8 @@ final class PeerReplies {
         for (Peer peer : asked) {
             Thread.ofVirtual().name("console-peer").start(() -> {
                 Probe probe = peer.port.tls() ? secure.current() : Probe.PLAIN;
-                peer.end(
-                        withDigests(RunningServer.askBriefly(peer.port.address(), probe, TIMEOUT_MILLIS), probe, peer));
+                RunningServer server = RunningServer.askBriefly(peer.port.address(), probe, TIMEOUT_MILLIS);
+                peer.end(withDigests(server, probe, peer), conditionsOf(server, probe, peer));
                 replied.countDown();
             });
         }
@@ -101,6 +122,29 @@ final class PeerReplies {
         Map<Port, Reply> replies = new HashMap<>();
         peers.forEach((port, peer) -> replies.put(port, peer.reply()));
         return replies;
+    }
+
+    /// A server that does not serve gives no version, so it is asked in any case.
+    private static @Nullable List<Condition> conditionsOf(RunningServer server, Probe probe, Peer peer) {
+        boolean isApache =
+                server.version().filter(version -> !version.contains("quorate")).isPresent();
+        if (!server.answersAtAll() || isApache || System.nanoTime() - peer.conditionsDueNanos < 0) {
+            return null;
+        }
+        try {
+            Optional<List<Condition>> reported =
+                    ConditionJson.parse(probe.ask(server.address(), ConditionJson.WORD, TIMEOUT_MILLIS));
+            if (reported.isPresent()) {
+                return reported.get();
+            }
+        } catch (SocketTimeoutException ignored) {
+            // It is busy, and may well know the word.
+            return null;
+        } catch (IOException ignored) {
+            // A server that does not know the word may reset the connection.
+        }
+        peer.conditionsDueNanos = System.nanoTime() + CONDITIONS_RETRY_NANOS;
+        return null;
     }
 
     /// Apache's servers log a warning when they are asked for `hash`.

@@ -2,8 +2,12 @@
 
 import { html } from './lib/lit-html.js';
 import { repeat } from './lib/directives/repeat.js';
+import { get } from './api.js';
 import { clock, duration } from './format.js';
-import { t } from './words.js';
+import { source } from './live.js';
+import { sentences, t, tell } from './words.js';
+
+export const events = source(async () => (await get('news')).news, []);
 
 /// A server that goes away does so shortly before the others notice that they have no leader.
 const SHORTLY = 5000;
@@ -15,20 +19,14 @@ const FORMER_LEADER = 'the former leader';
 /// Whether a step shows that the leader has handed over: as the leader says it, or as the others do.
 const isHandOver = (step) => step.text === HANDS_OVER || step.values.some((value) => value.text === FORMER_LEADER);
 
-/// A sentence of the server, whose values may be sentences.
-function tell({ text, values }) {
-  const told = values.map((value) => (value.text ? tell(value) : t(value)));
-  return t(text).replace(/%(?:(\d)\$)?[sd]/g, (all, place) => (place ? told[place - 1] : told.shift()));
-}
-
 /// Joins the events between the loss of a leader and the moment when clients are served again.
-function chapters(events) {
+function chapters(seen) {
   const all = [];
   let open = null;
   let leader = null;
   let announced = [];
   const last = () => open ?? all.findLast((one) => one.kind === 'election');
-  for (const event of events) {
+  for (const event of seen) {
     if (event.kind === 'start') {
       open = { kind: 'election', time: event.time, started: true, steps: [], lost: [] };
       all.push(open);
@@ -60,6 +58,9 @@ function chapters(events) {
   }
   return all.reverse();
 }
+
+/// When each election ended with a leader.
+export const electionTimes = (seen) => chapters(seen).filter((one) => one.kind === 'election' && one.end).map((one) => one.end);
 
 function title(one, isLast) {
   if (!one.end) {
@@ -118,7 +119,7 @@ const election = (one, self, isLast) => html`
     <time>${clock(one.time)}</time>
     <div>
       <b>${title(one, isLast)}</b>${one.end ? html` <small>${t('epoch')} ${one.epoch}</small>` : ''}
-      <p>${[cause(one, self), others(one), pause(one, self), connections(one)].filter(Boolean).join(' ')}</p>
+      <p>${sentences([cause(one, self), others(one), pause(one, self), connections(one)])}</p>
       ${one.steps.length ? html`
         <details>
           <summary>${one.steps.some(isHandOver) ? t('Steps') : t('Votes')}</summary>
@@ -136,15 +137,15 @@ const single = (one) => html`
   </li>`;
 
 /// @param self the server that has seen all this
-export function timeline(events, self) {
-  const told = chapters(events);
+export function timeline(seen, self) {
+  const told = chapters(seen);
   const last = told.find((one) => one.kind === 'election');
   return html`
     <section aria-labelledby="elections">
       <h2 id="elections">${t('Elections')}</h2>
-      ${events.length ? html`
+      ${seen.length ? html`
         <p class="hint">${t('As server {server} has seen it since {time}, newest first. The console of another server shows its own view.',
-          { server: self, time: clock(events[0].time) })}</p>
+          { server: self, time: clock(seen[0].time) })}</p>
         <ol class="timeline">${repeat(told, (one) => one.time + one.kind + (one.server ?? ''), (one) => (one.kind === 'election' ? election(one, self, one === last) : single(one)))}</ol>` : ''}
     </section>`;
 }

@@ -1,10 +1,10 @@
-// The servers of the ensemble, and the history of its elections.
+// The servers of the ensemble.
 
 import { html, svg } from './lib/lit-html.js';
-import { get, request } from './api.js';
-import { timeline } from './elections.js';
+import { request } from './api.js';
+import { events } from './elections.js';
 import { duration, number } from './format.js';
-import { refreshAll, source } from './live.js';
+import { refreshAll } from './live.js';
 import { ensemble as state, isSilent, refresh as refreshState } from './status.js';
 import { table } from './table.js';
 import { t } from './words.js';
@@ -12,8 +12,6 @@ import { t } from './words.js';
 /// Requests of a moment: a server that is behind by less is up to date.
 const USUAL_LAG = 1000n;
 const COUNTER = 0xffffffffn;
-
-const events = source(async () => (await get('news')).news, []);
 
 const isKnown = (server) => Boolean(server.role) && !isSilent(server);
 
@@ -25,14 +23,14 @@ function place(index, count) {
 
 const type = (server) => (isSilent(server) ? 'gone' : server.role || 'unknown');
 
-function circle(servers) {
-  const places = servers.map((_, i) => place(i, servers.length));
-  const leader = places[servers.findIndex((server) => server.role === 'leading' && isKnown(server))];
+function circle(all) {
+  const places = all.map((_, i) => place(i, all.length));
+  const leader = places[all.findIndex((server) => server.role === 'leading' && isKnown(server))];
   return html`
     <svg class="circle" viewBox="0 0 320 290" role="img" aria-label=${t('Followers are connected to their leader')}>
-      ${servers.map((server, i) => leader && leader !== places[i] && isKnown(server) && server.role !== 'looking'
+      ${all.map((server, i) => leader && leader !== places[i] && isKnown(server) && server.role !== 'looking'
         ? svg`<line x1=${leader.x} y1=${leader.y} x2=${places[i].x} y2=${places[i].y}></line>` : '')}
-      ${servers.map((server, i) => svg`
+      ${all.map((server, i) => svg`
         <g class=${type(server)}>
           <circle cx=${places[i].x} cy=${places[i].y} r="27"></circle>
           <text x=${places[i].x} y=${places[i].y + 6}>${server.id}</text>
@@ -70,8 +68,8 @@ const leaderButton = (server, draw) => (state().changes && state().serving && ma
   <button class="lead" ?disabled=${successor !== null} aria-label=${t('Make leader: server {server}', { server: server.id })}
     @click=${() => makeLeader(server.id, draw)}>${t('Make leader')}</button>` : '');
 
-function newest(servers) {
-  const known = servers.filter((server) => server.zxid && isKnown(server)).map((server) => BigInt(server.zxid));
+function newest(all) {
+  const known = all.filter((server) => server.zxid && isKnown(server)).map((server) => BigInt(server.zxid));
   return known.reduce((a, b) => (a > b ? a : b), 0n);
 }
 
@@ -108,14 +106,14 @@ function health(server) {
 
 const columns = (draw) => [
   { title: t('server'), cell: (server) => server.id },
-  { title: t('role'), type: 'role', cell: (server) => html`${role(server)}${leaderButton(server, draw)}` },
+  { title: t('role'), type: 'role', cell: (server) => html`${role(server)} ${leaderButton(server, draw)}` },
   { title: t('state'), cell: health },
   { title: t('client address'), cell: (server) => html`<code>${server.client_address || server.secure_client_address || server.host}</code>` },
   { title: t('last txn'), cell: (server) => html`<code>${server.zxid ?? ''}</code>` },
   { title: t('connections'), type: 'number', cell: (server) => (server.zxid ? server.connections : null) ?? '' },
 ];
 
-const view = (draw) => html`
+export const servers = (draw) => html`
   <section class="ensemble" aria-labelledby="servers">
     ${state().servers.length > 1 ? circle(state().servers) : ''}
     <div>
@@ -128,7 +126,4 @@ const view = (draw) => html`
         </p>` : ''}
       ${state().servers.length ? table(columns(draw), state().servers, (server) => server.id, { label: t('Servers'), type }) : ''}
     </div>
-  </section>
-  ${state().standalone ? '' : timeline(events.value, state().self)}`;
-
-export const ensemble = { refresh: () => refreshAll(events), view };
+  </section>`;

@@ -19,6 +19,14 @@ export function clock(millis) {
   return today ? time.toLocaleTimeString(locale(), { hour12: false }) : time.toLocaleString(locale(), { hour12: false });
 }
 
+export const timeOfDay = (millis, withSeconds) =>
+  new Date(millis).toLocaleTimeString(locale(), { hourCycle: 'h23', timeStyle: withSeconds ? 'medium' : 'short' });
+
+export function latency(seconds) {
+  const [scaled, unit] = seconds < 0.001 ? [seconds * 1e6, 'µs'] : seconds < 1 ? [seconds * 1e3, 'ms'] : [seconds, 's'];
+  return `${+scaled.toPrecision(3)} ${unit}`;
+}
+
 /// The two largest units: `2 d 3 h`, `4 min 5 s`, `0.3 s`.
 export function duration(millis) {
   if (millis < 10 * SECOND) {

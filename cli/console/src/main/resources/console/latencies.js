@@ -2,7 +2,7 @@
 
 import { html, svg } from './lib/lit-html.js';
 import { command, metrics } from './api.js';
-import { number } from './format.js';
+import { latency, number } from './format.js';
 import { refreshAll, source } from './live.js';
 import { link } from './sessions.js';
 import { table } from './table.js';
@@ -69,16 +69,11 @@ function parse(text) {
 const operations = source(async () => parse(await metrics()), []);
 const hot = source(() => command('hot_paths'), { reads: [], writes: [] });
 
-function time(seconds) {
-  const [scaled, unit] = seconds < 0.001 ? [seconds * 1e6, 'µs'] : seconds < 1 ? [seconds * 1e3, 'ms'] : [seconds, 's'];
-  return `${+scaled.toPrecision(3)} ${unit}`;
-}
-
 const bound = ({ buckets, count }, share) => buckets.find((bucket) => bucket.upTo >= share * count).end;
 
 function within(one, share) {
   const end = bound(one, share);
-  return end === Infinity ? `> ${time(one.buckets.at(-2).end)}` : `≤ ${time(end)}`;
+  return end === Infinity ? `> ${latency(one.buckets.at(-2).end)}` : `≤ ${latency(end)}`;
 }
 
 function verdict(one) {
@@ -94,15 +89,15 @@ function histogram({ buckets, count }) {
   const each = buckets.map((bucket, i) => ({ end: bucket.end, from: i ? buckets[i - 1].end : 0, some: bucket.upTo - (i ? buckets[i - 1].upTo : 0) }));
   const shown = each.slice(each.findIndex((bar) => bar.some), each.findLastIndex((bar) => bar.some) + 1);
   const most = Math.max(...shown.map((bar) => bar.some));
-  const range = (bar) => (bar.end === Infinity ? `> ${time(bar.from)}` : `${time(bar.from)} – ${time(bar.end)}`);
+  const range = (bar) => (bar.end === Infinity ? `> ${latency(bar.from)}` : `${latency(bar.from)} – ${latency(bar.end)}`);
   return html`
     <svg class="histogram" viewBox="0 0 ${WIDTH * shown.length} ${HEIGHT}" role="img"
-      aria-label=${t('from {shortest} to {longest}', { shortest: time(shown[0].from), longest: range(shown.at(-1)) })}>
+      aria-label=${t('from {shortest} to {longest}', { shortest: latency(shown[0].from), longest: range(shown.at(-1)) })}>
       ${shown.map((bar, i) => svg`
         <rect x=${i * WIDTH} width=${WIDTH - 2} y=${HEIGHT - (bar.some / most) * HEIGHT} height=${(bar.some / most) * HEIGHT}>
           <title>${range(bar)}: ${number(bar.some)} / ${number(count)}</title></rect>`)}
     </svg>
-    <small class="line">${time(shown[0].from)} – ${range(shown.at(-1)).split(' – ').at(-1)}</small>`;
+    <small class="line">${latency(shown[0].from)} – ${range(shown.at(-1)).split(' – ').at(-1)}</small>`;
 }
 
 const columns = () => [

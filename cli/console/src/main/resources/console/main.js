@@ -6,13 +6,13 @@ import { showHidden } from './escapes.js';
 import { explain } from './failures.js';
 import { signing } from './sign.js';
 import { isServing, notice, refresh as refreshState, silentMillis } from './status.js';
-import { ensemble } from './ensemble.js';
+import { overview } from './overview.js';
 import { znodes } from './znodes.js';
 import { sessions } from './sessions.js';
 import { latencies } from './latencies.js';
 import { backups } from './backups.js';
 
-const VIEWS = { Ensemble: ensemble, Znodes: znodes, Sessions: sessions, Latencies: latencies, Backups: backups };
+const VIEWS = { Overview: overview, Znodes: znodes, Sessions: sessions, Latencies: latencies, Backups: backups };
 const EVERY_MILLIS = 2000;
 
 /// A page that is expensive for the server is refreshed less often: each request is followed by a longer pause.
@@ -30,7 +30,7 @@ let dueAt = 0;
 
 function chosen() {
   const wanted = decodeURIComponent(location.hash.slice(2).split('?')[0]);
-  return VIEWS[wanted] ? wanted : 'Ensemble';
+  return VIEWS[wanted] ? wanted : 'Overview';
 }
 
 const theme = () => localStorage.getItem(THEME) || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
@@ -58,7 +58,7 @@ function dismiss() {
 const frame = () => html`
   <a class="skip" href="#main" @click=${skip}>${t('Skip to the content')}</a>
   <header>
-    <a class="brand" href="#/Ensemble"><img src="icon.svg" alt=""> Quorate</a>
+    <a class="brand" href="#/Overview"><img src="icon.svg" alt=""> Quorate</a>
     <nav aria-label=${t('Pages')}>
       ${Object.keys(VIEWS).map((view, i) => html`
         <a href="#/${view}" accesskey=${i + 1} aria-current=${view === name ? 'page' : 'false'}>${t(view)}</a>`)}
@@ -69,11 +69,11 @@ const frame = () => html`
       <button @click=${turnLight} title=${t('Light or dark')} aria-label=${t('Light or dark')}>◐</button>
     </div>
   </header>
-  ${notice()}
+  ${notice(name === 'Overview')}
   ${complaint ? html`
     <p class="notice bad" role="alert">${complaint} <button @click=${dismiss}>${t('Close')}</button></p>` : ''}
   ${failure && isServing() && !silentMillis() ? html`<p class="notice bad" role="alert">${failure}</p>` : ''}
-  <main tabindex="-1" class=${silentMillis() ? 'old' : ''}>
+  <main tabindex="-1" class="${name === 'Overview' ? 'overview' : ''} ${silentMillis() ? 'old' : ''}">
     <h1 class="unseen">${t(name)}</h1>
     ${VIEWS[name].view(draw)}
   </main>`;

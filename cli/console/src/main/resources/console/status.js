@@ -3,7 +3,7 @@
 import { html } from './lib/lit-html.js';
 import { get } from './api.js';
 import { duration } from './format.js';
-import { t } from './words.js';
+import { t, tell } from './words.js';
 
 /// A reply that takes longer makes everything on the page old.
 const PATIENCE = 3000;
@@ -41,6 +41,10 @@ export const isSilent = (server) => server.silent_millis > 0;
 
 const names = (servers) => servers.map((server) => server.id).join(t(', '));
 
+/// `server 1` or `servers 1, 2`.
+export const serversNamed = (servers) =>
+  (servers.length > 1 ? t('servers {servers}', { servers: names(servers) }) : t('server {servers}', { servers: names(servers) }));
+
 function clients() {
   if (state.holding) {
     return t('Clients of this server stay connected, and their requests wait.');
@@ -50,22 +54,28 @@ function clients() {
     : t('Clients of this server can neither read nor write.');
 }
 
-function withoutLeader() {
+/// Why this server does not serve, and what that means for its clients.
+export function withoutLeader() {
   const voters = state.servers.filter((server) => server.votes);
   const missing = voters.filter(isSilent);
   const works = clients();
-  const kept = state.read_only ? t('All pages go on working.') : t('All pages but Znodes go on working.');
+  const stall = state.conditions.find((one) => one.kind === 'disk_stalled');
+  if (stall) {
+    return [tell(stall.templates.sentence), works];
+  }
   if (missing.length && voters.length - missing.length < (state.majority ?? 0)) {
-    const facts = { there: voters.length - missing.length, all: voters.length, needed: state.majority, missing: names(missing) };
-    return [t('No quorum: {there} of {all} voting servers reply, {needed} are needed. Missing: server {missing}.', facts), works, kept];
+    const facts = { there: voters.length - missing.length, all: voters.length, needed: state.majority, missing: serversNamed(missing) };
+    return [t('No quorum: {there} of {all} voting servers reply, {needed} are needed. Missing: {missing}.', facts), works];
   }
   return [state.state === 'LOOKING'
     ? t('This server is looking for a leader.')
-    : t('This server is joining its leader.'), works, kept];
+    : t('This server is joining its leader.'), works];
 }
 
 /// What keeps the visitor from seeing, or clients from working.
-export function notice() {
+///
+/// @param hasVerdict whether the page itself tells that clients cannot work
+export function notice(hasVerdict) {
   if (locked) {
     return html`
       <p class="notice bad" role="alert">${t('This console needs the token of the server.')}
@@ -78,9 +88,10 @@ export function notice() {
         ${state.version ? t('All numbers are old.') : ''} ${t('The page tries again every two seconds.')}
         <span class="ago" aria-hidden="true">${t('No reply for {time}', { time: duration(silent) })}</span></p>`;
   }
-  if (!state.version || state.serving) {
+  if (!state.version || state.serving || hasVerdict) {
     return '';
   }
-  const [problem, ...rest] = withoutLeader();
-  return html`<p class="notice warn" role="status"><b>${problem}</b> ${rest.join(' ')}</p>`;
+  const [problem, works] = withoutLeader();
+  const kept = state.read_only ? t('All pages go on working.') : t('All pages but Znodes go on working.');
+  return html`<p class="notice warn" role="status"><b>${problem}</b> ${works} ${kept}</p>`;
 }

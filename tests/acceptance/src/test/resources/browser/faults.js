@@ -12,12 +12,16 @@ async function visitFaults(page, { port, pids, picture }) {
   await page.getByText(`Server ${state.leader}, the leader until then, went away.`).waitFor();
   await page.getByText(/had to wait for/).first().waitFor();
   await page.locator('tr.gone').getByText(/^no reply for/).waitFor();
+  await page.locator('.conditions [data-kind=no_spare_voter]').getByText('What to do:').waitFor();
+  await page.locator('.verdict:not(.well)').getByText(`No reply from server ${state.leader}.`).waitFor();
   await picture('leader-gone');
 
   process.kill(pids[other - 1], 'SIGKILL');
   await page.getByText('No quorum: 1 of 3 voting servers reply, 2 are needed.').waitFor();
   await page.getByText('Clients that accept a read-only server can read.').waitFor();
   await page.locator('tr.gone').nth(1).waitFor();
+  await page.getByRole('heading', { name: 'Serving reads only' }).waitFor();
+  await page.locator('#chart-requests .outage').first().waitFor({ state: 'attached' });
   await picture('no-quorum');
   for (const [name, text] of [['Sessions', /sessions in the ensemble/], ['Znodes', /^zookeeper$/], ['Latencies', /Busy paths/], ['Backups', /snapshot\.0/]]) {
     await page.getByRole('link', { name }).click();

@@ -9,6 +9,7 @@ const fs = require('node:fs/promises');
 const path = require('node:path');
 const { chromium } = require('playwright-core');
 const { visitZnodes } = require('./znodes.js');
+const { overflowing, visitAnHour, visitCharts } = require('./overview.js');
 const { visitFaults } = require('./faults.js');
 
 const [port, token, pictures, ...pids] = process.argv.slice(2);
@@ -17,7 +18,7 @@ const url = `http://127.0.0.1:${port}`;
 // The timeout of each step. It is long, because build machines are busy.
 const PATIENCE_MILLIS = 60_000;
 
-const PAGES = ['Ensemble', 'Znodes', 'Sessions', 'Latencies', 'Backups'];
+const PAGES = ['Overview', 'Znodes', 'Sessions', 'Latencies', 'Backups'];
 
 async function enter(page) {
   await page.goto(`${url}/console/`);
@@ -49,7 +50,7 @@ async function visitEnsemble(page, picture) {
 }
 
 async function changeLeader(page, picture) {
-  await page.getByRole('link', { name: 'Ensemble' }).click();
+  await page.getByRole('link', { name: 'Overview' }).click();
   const button = page.getByRole('button', { name: 'Make leader' }).first();
   const server = (await button.getAttribute('aria-label')).at(-1);
   page.once('dialog', (dialog) => dialog.accept());
@@ -76,6 +77,10 @@ async function visitSessions(page, picture) {
   assert.equal(await page.getByRole('link', { name: '/app/here' }).isVisible(), true);
   assert.equal(await search.evaluate((it) => it === document.activeElement), true);
   await picture('sessions');
+  // The title "session timeout" takes two lines on a phone.
+  await page.setViewportSize({ width: 390, height: 760 });
+  assert.deepEqual(await overflowing(page), []);
+  await page.setViewportSize({ width: 1200, height: 760 });
   const asked = [];
   page.once('dialog', (dialog) => {
     asked.push(dialog.message());
@@ -127,6 +132,7 @@ async function sign(page) {
   await page.keyboard.press('Enter');
   await page.getByText('Wrong password for alice.').waitFor();
   assert.equal(await panel.getByLabel('user').inputValue(), 'alice');
+  assert.equal(await panel.getByLabel('password').inputValue(), 'wander');
   await panel.getByLabel('password').fill('wonder');
   await page.keyboard.press('Enter');
   await page.getByText('Signed in as alice').waitFor();
@@ -147,6 +153,7 @@ async function readElsewhere(page, picture) {
       await Promise.all([page.waitForResponse(/api\/ensemble/), page.locator('nav a').nth(i).click()]);
       await page.locator(`nav a[href="#/${name}"][aria-current=page]`).waitFor();
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} scrolls sideways`);
+      assert.deepEqual(await overflowing(page), []);
       await picture(`${name.toLowerCase()}-zh-${width}`);
     }
   }
@@ -182,6 +189,8 @@ async function visit(page, complaints) {
   };
   await enter(page);
   await visitEnsemble(page, picture);
+  await visitCharts(page);
+  await visitAnHour(page);
   await visitZnodes(page, url, picture);
   await changeLeader(page, picture);
   await visitSessions(page, picture);
@@ -202,6 +211,7 @@ async function main() {
     page.setDefaultTimeout(PATIENCE_MILLIS);
     const complaints = [];
     page.on('pageerror', (error) => complaints.push(String(error)));
+    page.on('console', (message) => message.text().includes('Content Security Policy') && complaints.push(message.text()));
     page.on('request', (request) => {
       if (new URL(request.url()).hostname !== '127.0.0.1' && !request.url().startsWith('blob:')) {
         complaints.push(`asked somebody else: ${request.url()}`);

@@ -3,7 +3,7 @@
 
 export const CHINESE = {
   // The frame.
-  Ensemble: '集群',
+  Overview: '概览',
   Znodes: 'znode',
   Sessions: '会话',
   Latencies: '延迟',
@@ -49,8 +49,8 @@ export const CHINESE = {
   '{count} s': '{count} 秒',
 
   // Without a quorum.
-  'No quorum: {there} of {all} voting servers reply, {needed} are needed. Missing: server {missing}.':
-    '未达到多数派：{all} 台投票服务器中有 {there} 台响应，需要 {needed} 台。缺少服务器 {missing}。',
+  'No quorum: {there} of {all} voting servers reply, {needed} are needed. Missing: {missing}.':
+    '未达到多数派：{all} 台投票服务器中有 {there} 台响应，需要 {needed} 台。缺少{missing}。',
   'This server is looking for a leader.': '本服务器正在寻找 leader。',
   'This server is joining its leader.': '本服务器正在加入其 leader。',
   'Clients that accept a read-only server can read. Nobody can write.': '接受只读服务器的客户端可以读取，但都不能写入。',

@@ -40,11 +40,21 @@ final class WordsTest {
                 .containsExactlyInAnyOrderElementsOf(sentences);
     }
 
+    @Test
+    void everySentenceOfAConditionHasAChineseOne() {
+        String checks = read(ADMIN.resolve("io/quorate/runtime/conditions"), ".java")
+                + read(ADMIN.resolve("io/quorate/admin/conditions"), ".java");
+        Set<String> sentences = found(SENTENCE, checks);
+        assertThat(sentences).isNotEmpty();
+        assertThat(words(read(PAGES.resolve("words/conditions.js")))).containsExactlyInAnyOrderElementsOf(sentences);
+    }
+
     /// Also texts in tables, which are translated where they are shown, and names that the server replies with.
     @Test
     void everyChineseTextIsUsed() {
         String sources = pages() + read(Path.of("src/main/java"), ".java") + read(ADMIN, ".java");
-        assertThat(words(read(PAGES.resolve("words/console.js"), ".js"))).allMatch(word -> isUsed(word, sources));
+        String tables = read(PAGES.resolve("words/console.js")) + read(PAGES.resolve("words/overview.js"));
+        assertThat(words(tables)).allMatch(word -> isUsed(word, sources));
     }
 
     private static boolean isUsed(String word, String sources) {

@@ -1,0 +1,144 @@
+// The charts of the last hour.
+
+import { html } from '../lib/lit-html.js';
+import { electionTimes } from '../elections.js';
+import { clock, duration, latency, number, size, timeOfDay } from '../format.js';
+import { ensemble } from '../status.js';
+import { t } from '../words.js';
+import { chart } from './chart.js';
+import { HOUR, lastHour } from './samples.js';
+
+const MINUTE = 60_000;
+
+/// After a start, the charts take the shortest of these that holds all samples.
+const SPANS = [1, 2, 5, 10, 20, 30, 60].map((minutes) => minutes * MINUTE);
+const RECENT = 5 * MINUTE;
+
+const compact = (value) => number(value, { notation: 'compact', maximumSignificantDigits: 3 });
+const micros = (value) => latency(value / 1e6);
+
+/// `least` is the lowest top of a scale; `short` is for the scale, `long` for values.
+const COUNT = { base: 1000, least: 2, short: compact, long: number };
+const RATE = { ...COUNT, long: (value) => t('{count}/s', { count: number(value, { maximumFractionDigits: value < 10 ? 1 : 0 }) }) };
+const MICROS = { base: 1000, least: 1000, short: micros, long: micros };
+const BYTES = { base: 1024, least: 1024, short: size, long: size };
+
+const LIMITS = new Set(['limit_bytes', 'low_disk_bytes']);
+
+let longest = HOUR;
+
+/// @param all keys of a sample, with their names; a name may be false
+const series = (all) => Object.entries(all).filter(([, name]) => name)
+  .map(([key, name], i) => ({ key, name, type: LIMITS.has(key) ? 'limit' : ['first', 'second', 'third'][i] }));
+
+function disk({ log_disk_bytes: log, snapshot_disk_bytes: snapshots, separate_log_directory: isSeparate }) {
+  const sizes = [...new Set([log, snapshots])].filter(Boolean).map(size);
+  return {
+    id: 'disk', title: t('Disk'), note: sizes.length ? t('of {size}', { size: sizes.join(' / ') }) : '', unit: BYTES,
+    series: series(isSeparate
+      ? { free_log_bytes: t('free for the log'), free_snapshot_bytes: t('free for snapshots') }
+      : { free_log_bytes: t('free'), low_disk_bytes: t('warning below') }),
+  };
+}
+
+function contents(known) {
+  const { samples, max_heap_bytes: heap } = known;
+  const inEnsemble = !ensemble().standalone;
+  return [
+    {
+      id: 'requests', title: t('Requests'), note: '', unit: RATE,
+      series: series(inEnsemble
+        ? { reads_per_second: t('reads here'), writes_per_second: t('writes here'), txns_per_second: t('all writes') }
+        : { reads_per_second: t('reads'), writes_per_second: t('writes') }),
+    },
+    {
+      id: 'latency', title: t('Latency'), note: t('99th percentile'), unit: MICROS,
+      series: series({ read_p99_micros: t('reads'), write_p99_micros: t('writes') }),
+    },
+    { id: 'znodes', title: t('Znodes'), note: '', unit: COUNT, series: series({ znodes: t('total'), ephemerals: t('ephemerals') }) },
+    {
+      id: 'sessions', title: t('Sessions'), note: '', unit: COUNT,
+      series: series({ sessions: t('total'), connections: inEnsemble ? t('connections here') : t('connections') }),
+    },
+    {
+      id: 'heap', title: t('Heap'), note: t('of {size}', { size: size(heap) }), unit: BYTES,
+      series: series({
+        heap_bytes: t('in use'), data_bytes: t('data'), limit_bytes: samples.some((one) => one.limit_bytes !== null) && t('limit for data'),
+      }),
+    },
+    disk(known),
+  ];
+}
+
+/// The server keeps a limited number of events. For the time before the oldest, a new epoch shows an election.
+function elections(samples, events, startedAt) {
+  const oldest = (events[0]?.time ?? Infinity) - startedAt;
+  const earlier = samples.filter((one, i) => i > 0 && one.uptime_millis < oldest && one.epoch !== samples[i - 1].epoch);
+  return [...earlier.map((one) => one.uptime_millis), ...electionTimes(events).map((time) => time - startedAt)];
+}
+
+/// The times in which the server did not serve.
+function outages(samples) {
+  const all = [];
+  samples.forEach((one, i) => {
+    if (!one.serving) {
+      if (i === 0 || samples[i - 1].serving) {
+        all.push({ from: one.uptime_millis });
+      }
+      all.at(-1).to = (samples[i + 1] ?? one).uptime_millis;
+    }
+  });
+  return all;
+}
+
+function periodOf({ samples, time, uptime_millis: uptime }, events) {
+  const startedAt = time - uptime;
+  const newest = samples.at(-1).uptime_millis;
+  const span = Math.min(longest, SPANS.find((one) => one >= newest) ?? HOUR);
+  const from = Math.max(0, newest - span);
+  const shown = samples.filter((one) => one.uptime_millis >= from);
+  return {
+    samples: shown,
+    from,
+    to: from + span,
+    startedAt,
+    elections: ensemble().standalone ? [] : elections(shown, events, startedAt).filter((one) => one >= from),
+    outages: outages(shown),
+    label: (moment) => timeOfDay(startedAt + moment, span <= RECENT),
+  };
+}
+
+function choose(span, draw) {
+  longest = span;
+  draw();
+}
+
+const choice = (draw) => html`
+  <div class="spans" role="group" aria-label=${t('Period')}>
+    ${[RECENT, HOUR].map((span) => html`
+      <button aria-pressed=${span === longest} @click=${() => choose(span, draw)}>${duration(span)}</button>`)}
+  </div>`;
+
+const legend = (period) => html`
+  <p class="legend">
+    ${period.from === 0 ? html`<span>${t('since its start at {time}', { time: clock(period.startedAt) })}</span>` : ''}
+    ${period.elections.length ? html`<span class="marks">${t('election')}</span>` : ''}
+    ${period.outages.length ? html`<span class="outages">${t('not serving')}</span>` : ''}
+  </p>`;
+
+/// @param events those of the elections
+export function trends(events, draw) {
+  const known = lastHour.value;
+  const period = known.samples.length && ensemble().version ? periodOf(known, events) : null;
+  return html`
+    <section class="trends" aria-labelledby="trends">
+      <div class="heading">
+        <h2 id="trends">${t('The last hour on this server')}</h2>
+        ${period ? legend(period) : ''}
+        ${known.uptime_millis > RECENT ? choice(draw) : ''}
+      </div>
+      ${period
+        ? html`<div class="charts">${contents(known).map((content) => chart(period, content, draw))}</div>`
+        : html`<p class="hint">${t('Waiting for the first sample.')}</p>`}
+    </section>`;
+}

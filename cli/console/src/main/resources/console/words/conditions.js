@@ -1,0 +1,119 @@
+// What servers say of their conditions, in Chinese. The keys are their sentences; `%2$s` is the second value.
+
+export const CONDITIONS = {
+  'For details, see the server\'s log or its console.': '详情见该服务器的日志或控制台。',
+
+  '%s days': '%s 天',
+  '%s hours': '%s 小时',
+  '%s minutes': '%s 分钟',
+  'a moment': '片刻',
+
+  'The last backup was taken %s ago.': '最近一次备份是在 %s前。',
+  'Check the job that takes the backups. If you take them less often, raise backupWarningHours; 0 turns this off.':
+    '检查备份任务。如果备份间隔本来就更长，请调大 backupWarningHours；设为 0 可关闭此警告。',
+
+  'A certificate in %s expired %s ago, at %s.': '%s中有证书已在 %s前过期（%s）。',
+  'A certificate in %s expires in %s, at %s.': '%s中有证书将在 %s后过期（%s）。',
+  'Renew it, or remove it if it is no longer used. The server reloads the file without a restart.':
+    '请更新证书；如已不再使用，请删除。服务器会自动重新加载文件，无需重启。',
+  'Files: %s.': '文件：%s。',
+  'the client port': '客户端端口',
+  'the quorum and election ports': '集群通信和选举端口',
+  'the admin port': '管理端口',
+  'the metrics port': '指标端口',
+  'the trust store of %s': '%s的信任库',
+  'the key store of %s': '%s的密钥库',
+
+  'Of this server\'s %s requests per second, %s come from %s.': '该服务器每秒 %s 个请求中，%s 来自 %s。',
+  'If that is not intended, look for polling or a retry loop. quorate top shows the busy paths.':
+    '如非预期，请排查轮询或重试循环。quorate top 可显示繁忙路径。',
+  'Of this server\'s %s watches, %s belong to %s.': '该服务器的 %s 个 watch 中，%s 属于 %s。',
+  'If that is not intended, look for watches that are never removed. One recursive watch can replace many.':
+    '如非预期，请排查从不移除的 watch。一个递归 watch 可以代替多个 watch。',
+  'Of the ensemble\'s %s ephemeral znodes, %s belong to %s.': '集群的 %s 个临时节点中，%s 属于 %s。',
+  'If that is not intended, look for znodes that are never deleted. They are all deleted at once when their session ends.':
+    '如非预期，请排查从不删除的 znode。会话结束时，它们会被一次性删除。',
+  'one client': '1 个客户端',
+  '%s clients': '%s 个客户端',
+  'Sessions: %s.': '会话：%s。',
+
+  'Within the last hour, this server\'s data differed from the leader\'s: the digests were unequal.':
+    '最近一小时内，该服务器的数据曾与 leader 不一致：摘要不同。',
+  'Its log names the txn. A follower or observer reloads the leader\'s data by itself. Compare all servers with quorate doctor, and check this machine\'s memory and disk.':
+    '相关事务见其日志。follower 和 observer 会自动从 leader 重新加载数据。请用 quorate doctor 比较所有服务器，并检查该机器的内存和磁盘。',
+
+  'The disk has not completed a write within syncLimit.': '磁盘在 syncLimit 内没有完成任何写入。',
+  'Check the disk and the kernel\'s log. The server continues when the disk does.': '检查磁盘和内核日志。磁盘恢复后，服务器会继续工作。',
+  'Only %s of %s are free on the disk of dataDir.': 'dataDir 所在磁盘仅剩 %s（共 %s）。',
+  'Only %s of %s are free on the disk of dataLogDir.': 'dataLogDir 所在磁盘仅剩 %s（共 %s）。',
+  'Free space or enlarge the disk, and set autopurge.purgeInterval. A full disk ends the server.':
+    '释放空间或扩容磁盘，并设置 autopurge.purgeInterval。磁盘写满后服务器会退出。',
+  'Directory: %s.': '目录：%s。',
+  'The last snapshot has failed, so the txn log grows and a restart takes longer.':
+    '最近一次快照失败，事务日志会持续增长，重启也会变慢。',
+  'Check the free space and the permissions of dataDir.': '检查 dataDir 的可用空间和权限。',
+  'The last purge has failed, so old snapshots and logs fill the disk.': '最近一次清理失败，旧的快照和日志会占满磁盘。',
+  'Check the permissions of dataDir and dataLogDir.': '检查 dataDir 和 dataLogDir 的权限。',
+  'A data file of this server is damaged, and has not been replaced yet.': '该服务器有数据文件损坏，尚未替换。',
+  'Keep the other servers running, and check the disk. If this lasts, read the server\'s log.':
+    '保持其他服务器运行，并检查磁盘。如果一直未恢复，请查看该服务器的日志。',
+  'This server replaced a damaged data file %s ago.': '该服务器在 %s前替换了损坏的数据文件。',
+  'Check the disk, and replace it if this happens again.': '检查磁盘；如再次发生，请更换磁盘。',
+  'Cause: %s.': '原因：%s。',
+
+  'This server serves no clients: it is still synchronizing.': '该服务器仍在同步，暂不提供服务。',
+  'Wait. If it starts over again and again, read its log, and raise initLimit.':
+    '请等待。如果同步反复重来，请查看其日志并调大 initLimit。',
+  '%s of %s voters can be reached': '%2$s 台投票服务器中有 %1$s 台可达',
+  'This server has no leader, so clients can only read: %s.': '该服务器没有 leader，客户端只能读取：%s。',
+  'This server has no leader and serves no clients: %s.': '该服务器没有 leader，无法提供服务：%s。',
+  'Too many voters have lost their data: see quorate recover.': '丢失数据的投票服务器过多：请参见 quorate recover。',
+  'Read this server\'s log: it says what the server waits for. Check that the quorum ports can be reached.':
+    '查看该服务器的日志，了解它在等待什么。确认集群通信端口可达。',
+  'Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.':
+    '启动缺少的服务器；如果它们在运行，请检查网络。如果多数派已永久丢失，请在幸存的服务器上运行 quorate recover。',
+  'The ensemble has no spare voter: with the voters %s, one failure can stop it.':
+    '集群没有冗余：投票服务器为 %s，一台故障就可能中断服务。',
+  'Run three or five voters.': '请部署三台或五台投票服务器。',
+  'The ensemble has no spare voter: only %s of %s voters are in sync.':
+    '集群没有冗余：%2$s 台投票服务器中只有 %1$s 台已同步。',
+  'Bring the other voters back. Until then, do not stop or restart a server.':
+    '请恢复其他投票服务器。在此之前，不要停止或重启任何服务器。',
+  'Server %s is down or unreachable.': '服务器 %s 已宕机或不可达。',
+  'Servers %s are down or unreachable.': '服务器 %s 已宕机或不可达。',
+  'Start what is down, or check the network. Replace a server that is lost for good.':
+    '启动宕机的服务器，或检查网络。无法恢复的服务器请替换。',
+  'Server %s does not keep up with the leader.': '服务器 %s 跟不上 leader。',
+  'Servers %s do not keep up with the leader.': '服务器 %s 跟不上 leader。',
+  'Check the disk, the network and the pauses of the JVM there.': '检查其磁盘、网络和 JVM 停顿。',
+
+  'Flushes of the txn log are slow: %s ms on average in the last minute, and %s of %s above fsync.warningthresholdms.':
+    '事务日志刷盘缓慢：最近一分钟平均 %1$s ms，%3$s 次中有 %2$s 次超过 fsync.warningthresholdms。',
+  'Find what else uses the disk, or give the txn log a disk of its own (dataLogDir).':
+    '排查占用磁盘的其他进程，或为事务日志使用独立磁盘（dataLogDir）。',
+
+  'Writes that add data are rejected: the tree takes %s.': '增加数据的写入会被拒绝：数据树已占用 %s。',
+  'New watches and credentials are rejected: on this server they take %s.':
+    '新的 watch 和凭据会被拒绝：它们在该服务器上已占用 %s。',
+  'The tree takes %s.': '数据树已占用 %s。',
+  'Watches and credentials on this server take %s.': '该服务器上的 watch 和凭据已占用 %s。',
+  'Delete znodes, or raise ZK_SERVER_HEAP.': '删除 znode，或调大 ZK_SERVER_HEAP。',
+  'Delete znodes, or raise ZK_SERVER_HEAP on every server. Server %s has the smallest limit.':
+    '删除 znode，或在每台服务器上调大 ZK_SERVER_HEAP。服务器 %s 的上限最小。',
+  'Subtrees that have grown: %s.': '增长的子树：%s。',
+  'Close the sessions that have the most watches, or raise ZK_SERVER_HEAP.':
+    '关闭 watch 最多的会话，或调大 ZK_SERVER_HEAP。',
+  '%s, which is %s of the memory limit of %s': '%1$s，为内存上限（%3$s）的 %2$s',
+
+  'No leader can be elected: without the voters that have lost their data (%s), there is no quorum.':
+    '无法选出 leader：除去丢失数据的投票服务器（%s）后，达不到多数派。',
+  'Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.':
+    '恢复它们的数据目录。如果已永久丢失，请停止数据最新的服务器，并在该服务器上运行 quorate recover。',
+  'This server has lost its data, and is rejoining.': '该服务器丢失了数据，正在重新加入集群。',
+  'This server has damaged files, and is rejoining.': '该服务器有文件损坏，正在重新加入集群。',
+  'This server has a history that the ensemble has abandoned, and is rejoining.': '该服务器的历史已被集群放弃，正在重新加入集群。',
+  'Server %s has lost its data, and is rejoining.': '服务器 %s 丢失了数据，正在重新加入集群。',
+  'Servers %s have lost their data, and are rejoining.': '服务器 %s 丢失了数据，正在重新加入集群。',
+  'Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader\'s data.':
+    '保持其他投票服务器运行。在它们选出 leader、且重新加入的服务器取得 leader 的数据之前，该服务器不参与投票。',
+};

@@ -1,0 +1,74 @@
+'use strict';
+
+// The verdict and the charts of the first page.
+
+const assert = require('node:assert/strict');
+
+const CHARTS = ['Requests', 'Latency', 'Znodes', 'Sessions', 'Heap', 'Disk'];
+
+/// With the samples of the server.
+async function visitCharts(page) {
+  await page.locator('.verdict').getByText('3 of 3 voting servers are in sync, so 1 may fail.').waitFor();
+  for (const name of CHARTS) {
+    await page.getByRole('slider', { name }).waitFor();
+  }
+  await page.locator('#chart-znodes .second dd').getByText('1', { exact: true }).waitFor();
+  await page.locator('#chart-heap .limit dd').getByText('MiB').waitFor();
+  await page.locator('#chart-requests .mark').first().waitFor({ state: 'attached' });
+  const status = await page.evaluate(async () => (await fetch('api/samples?after=soon')).status);
+  assert.equal(status, 400);
+}
+
+/// With the samples of a server that has run for two hours, had an election half an hour ago, and then restarts.
+async function visitAnHour(page) {
+  const real = await page.evaluate(async () => (await fetch('api/samples')).json());
+  const sample = (uptime, znodes, epoch) => ({ ...real.samples.at(-1), uptime_millis: uptime, znodes, epoch, serving: true });
+  let reply = {
+    ...real,
+    run: 1,
+    uptime_millis: 7_200_000,
+    samples: Array.from({ length: 720 }, (_, i) => sample(3_605_000 + 5000 * i, 1000 + i, i < 360 ? 1 : 2)),
+  };
+  await page.route('**/api/news*', (route) => route.fulfill({ json: { news: [] } }));
+  await page.route('**/api/samples*', (route) => {
+    const after = Number(new URL(route.request().url()).searchParams.get('after'));
+    return route.fulfill({ json: { ...reply, samples: reply.samples.filter((one) => one.uptime_millis > after) } });
+  });
+  const shows = (text) => page.locator('#chart-znodes .first dd').getByText(text, { exact: true }).waitFor();
+  const slider = page.getByRole('slider', { name: 'Znodes' });
+  await shows('1,719');
+  await page.locator('.timeline').waitFor({ state: 'detached' });
+  assert.equal(await slider.locator('.mark').count(), 1);
+
+  // The pointer on one chart moves the values of all.
+  // It points again if a condition, such as a slow disk, has appeared and moved the charts.
+  const election = page.locator('#chart-znodes').getByText(/ · election$/);
+  for (let attempt = 1; !(await election.isVisible()); attempt++) {
+    assert.ok(attempt <= 20, 'the pointer does not show the election');
+    await page.locator('#chart-heap .plot > svg').hover();
+  }
+  await page.mouse.move(0, 0);
+  await shows('1,719');
+
+  await slider.press('Home');
+  await slider.press('ArrowRight');
+  await shows('1,001');
+  assert.match(await slider.getAttribute('aria-valuetext'), /\d: total 1,001, ephemerals \d+$/);
+  await page.getByRole('button', { name: '5 min' }).click();
+  assert.equal(await slider.getAttribute('aria-valuemax'), '60');
+  await page.getByRole('button', { name: '1 h' }).click();
+
+  reply = { ...real, run: 2, uptime_millis: 3000, samples: [sample(2000, 7, 2)] };
+  await shows('7');
+  assert.equal(await slider.getAttribute('aria-valuemax'), '0');
+  await page.unroute('**/api/news*');
+  await page.unroute('**/api/samples*');
+}
+
+/// The titles and values that do not fit into their boxes, and so are printed over others.
+const overflowing = (page) => page.evaluate(() =>
+  [...document.querySelectorAll('.cards tbody :is(th, td), .chart :is(.head, dt, dd, .times), .conditions li > *')]
+    .filter((box) => box.scrollHeight > box.clientHeight + 3 || box.scrollWidth > box.clientWidth + 3)
+    .map((box) => box.dataset.title ?? box.textContent));
+
+module.exports = { overflowing, visitAnHour, visitCharts };

@@ -142,7 +142,7 @@ final class RunningFindingsTest {
         ConditionFindings.add(later, findings);
         assertThat(ServerFiles.sentences(findings))
                 .containsExactlyInAnyOrder(
-                        "WARNING zk1:2181: no_spare_voter: Its words.", "ERROR zk1:2181: voter_missing: Its words.");
+                        "WARNING zk1:2181: no_spare_voter: Its words.", "WARNING zk1:2181: voter_missing: Its words.");
     }
 
     @Test

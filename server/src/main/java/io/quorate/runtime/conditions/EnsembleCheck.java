@@ -7,6 +7,7 @@ import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,10 @@ final class EnsembleCheck implements ConditionCheck {
     private static Sentence adviceWithoutLeader(Status status, List<ServerId> reached) {
         if (status.rejoining().lacksQuorum()) {
             return Sentence.of("Too many voters have lost their data: see quorate recover.");
+        }
+        if (status.rejoining().reason() == Rejoin.SUPERSEDED) {
+            return Sentence.of(
+                    "Do not recover again: this server joins when the recovered ensemble has a leader and lists it as a voter.");
         }
         return status.config().isQuorum(reached)
                 ? Sentence.of(

@@ -1,7 +1,6 @@
 package io.quorate.doctor.checks;
 
 import io.quorate.admin.conditions.Condition;
-import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.command.ConditionQuery;
 import io.quorate.command.PrintableText;
 import io.quorate.doctor.findings.Findings;
@@ -17,14 +16,7 @@ public final class ConditionFindings {
             String remedy = PrintableText.of(condition.advice().toString());
             switch (condition.severity()) {
                 case CRITICAL -> findings.error(server.name(), what, remedy);
-                // Scripts for rolling restarts rely on exit code 1 while a voter is missing.
-                case WARNING -> {
-                    if (condition.is(ConditionKind.VOTER_MISSING)) {
-                        findings.error(server.name(), what, remedy);
-                    } else {
-                        findings.warning(server.name(), what, remedy);
-                    }
-                }
+                case WARNING -> findings.warning(server.name(), what, remedy);
                 case NOTE -> findings.note(server.name(), what, remedy);
             }
         }

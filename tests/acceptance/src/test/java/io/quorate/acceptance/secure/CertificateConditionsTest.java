@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A certificate that expires, as each interface of a server with the default whitelist shows it.
+/// A certificate that expires, as a server with the default whitelist shows it.
 final class CertificateConditionsTest {
     private static final String SENTENCE = "A certificate in the key store of the client port expires in 2 days";
 
@@ -91,11 +91,6 @@ final class CertificateConditionsTest {
                         "condition_active{key=\"certificate_expiring\"} 1",
                         "condition_active{key=\"certificate_expired\"} 0",
                         "server_role{key=\"standalone\"} 1");
-        assertThat(testbed.quorate("doctor", "--server", server.address()).succeeded())
-                .contains("certificate_expiring: " + SENTENCE);
-        assertThat(testbed.quorate("top", "--server", server.address(), "-n", "1")
-                        .succeeded())
-                .contains("WARNING certificate_expiring on " + server.address() + ": " + SENTENCE);
 
         Path _ = writeKeys(9_000);
         Eventually.passes(

@@ -27,8 +27,9 @@ final class Amounts {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
+    /// Rounded down, so that 100 % is never too much.
     static String percent(long part, long whole) {
-        return (whole <= 0 ? 0 : Math.round(100.0 * part / whole)) + " %";
+        return (whole <= 0 ? 0 : (long) (100.0 * part / whole)) + " %";
     }
 
     /// Rounded down, in a unit of which there are at least two.

@@ -121,7 +121,10 @@ final class ClientCheck implements ConditionCheck {
         Shares<SessionId> shares = new Shares<>();
         clients.ephemerals(MIN_EPHEMERALS, shares::add);
         List<Share<SessionId>> heavy = shares.dominant(MIN_EPHEMERALS);
-        if (heavy.isEmpty()) {
+        // All servers have the same ephemeral znodes. One report is enough: that with the client's address.
+        if (heavy.isEmpty()
+                || clients.connections().stream()
+                        .noneMatch(row -> row.session().equals(heavy.getFirst().client()))) {
             return null;
         }
         return ConditionKind.CLIENT_EPHEMERALS

@@ -99,7 +99,10 @@ final class EnsembleCheck implements ConditionCheck {
             return Sentence.of(
                     "Do not recover again: this server joins when the recovered ensemble has a leader and lists it as a voter.");
         }
-        return status.config().isQuorum(reached)
+        List<ServerId> withData = reached.stream()
+                .filter(voter -> !status.rejoining().servers().contains(voter))
+                .toList();
+        return status.config().isQuorum(withData)
                 ? Sentence.of(
                         "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
                 : Sentence.of(

@@ -109,8 +109,9 @@ final class ClientCheckTest {
     void smallAmountsAndEqualSharesAreNoCondition() {
         ephemerals = new long[] {999, 1};
         watches = new long[] {20_000, 20_000, 20_000};
-        assertThat(at(5)).isEmpty();
+        assertThat(at(5, 0)).isEmpty();
         ephemerals = new long[] {1_000, 1};
-        assertThat(at(10)).singleElement().asString().startsWith("client_ephemerals: Of the ensemble's 1,001 ");
+        assertThat(at(10)).as("the client is connected to another server").isEmpty();
+        assertThat(at(15, 0)).singleElement().asString().startsWith("client_ephemerals: Of the ensemble's 1,001 ");
     }
 }

@@ -36,6 +36,9 @@ public final class RunningEnsembleCheck {
     private static final List<String> SHARED =
             List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout", "electionAlg");
 
+    private static final List<ConditionKind> OUT_OF_SYNC =
+            List.of(ConditionKind.VOTER_MISSING, ConditionKind.SERVER_LAGGING, ConditionKind.REJOINING);
+
     private final List<RunningServer> servers;
     private final List<RunningServer> serving;
     private final Findings findings;
@@ -186,7 +189,7 @@ public final class RunningEnsembleCheck {
                     && synced.isPresent()
                     && voters > 0
                     && synced.getAsDouble() < voters - 1
-                    && !reports(server, ConditionKind.VOTER_MISSING)) {
+                    && OUT_OF_SYNC.stream().noneMatch(kind -> reports(server, kind))) {
                 findings.error(
                         server.name(),
                         "It leads " + voters + " voters, and " + (long) synced.getAsDouble() + " of the " + (voters - 1)

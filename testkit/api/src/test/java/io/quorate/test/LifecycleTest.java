@@ -36,11 +36,11 @@ final class LifecycleTest {
     }
 
     @Test
-    void aThousandEnsemblesStartAndStopInParallel() throws Exception {
+    void manyEnsemblesStartAndStopInParallel() throws Exception {
         runEnsemble(0);
         runEnsemble(1);
         long descriptors = openDescriptors();
-        List<Callable<Boolean>> runs = IntStream.range(0, 1000)
+        List<Callable<Boolean>> runs = IntStream.range(0, Boolean.getBoolean("tests.long") ? 1000 : 200)
                 .<Callable<Boolean>>mapToObj(i -> () -> runEnsemble(i))
                 .toList();
         try (var threads = Executors.newFixedThreadPool(16)) {

@@ -72,8 +72,9 @@ final class DoctorCommandTest {
     @MethodSource("crashingFlavors")
     void filesAfterACrashAreHealthy(Flavor flavor) throws Exception {
         Ensemble ensemble = filled(three(flavor).asProcesses());
+        Member leader = ensemble.leader();
         ensemble.killAll();
-        for (Member member : ensemble.members()) {
+        for (Member member : Variants.of(List.of(leader), ensemble.allExcept(leader))) {
             assertThat(doctor(member.config()).succeeded())
                     .contains("a start would find ")
                     .contains("Nothing is wrong");

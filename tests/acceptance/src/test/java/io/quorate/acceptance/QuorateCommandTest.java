@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -161,6 +162,16 @@ final class QuorateCommandTest {
     }
 
     @Test
+    void upOneByOneExplainsTheElection() throws Exception {
+        Process up = up(freePorts(3), "--servers", "3", "--one-by-one");
+        awaitOutput("Server 1 votes for itself and nobody answers.");
+        awaitOutput("server 2 is LEADING, the others are FOLLOWING, and clients are served.");
+        awaitOutput("Server 3 has a larger id than server 2, but a majority has already chosen");
+        stop(up);
+    }
+
+    @Test
+    @Tag("long")
     void upOneByOneExplainsTheElectionAmongFive() throws Exception {
         Process up = up(freePorts(5), "--servers", "5", "--one-by-one");
         awaitOutput("Server 1 votes for itself and nobody answers.");

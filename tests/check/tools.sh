@@ -51,8 +51,8 @@ need_tools() {
     have apt-get || die "There is no apt-get to install them with. ./check quick runs without them."
     agreed "Install them, and older Javas for the tests that use them?" || die "Nothing was installed. ./check quick runs without them."
     # shellcheck disable=SC2086  # a list
-    apt_install ${packages%prometheus} || die "apt-get could not install them."
-    [ "$packages" = "${packages%prometheus}" ] || install_prometheus || die "Prometheus could not be installed."
+    apt_install ${packages/prometheus/} || die "apt-get could not install them."
+    [[ $packages != *prometheus* ]] || install_prometheus || die "Prometheus could not be installed."
   fi
   for release in $(missing_javas); do
     install_java "$release" jre || say "Java $release could not be installed: the tests on it are skipped."

@@ -102,6 +102,10 @@ final class PackagesTest {
         assertThat(root.resolve("usr/lib/systemd/system/quorate.service")).exists();
         assertThat(root.resolve("etc/quorate/zoo.cfg")).content().contains("dataDir=/var/lib/quorate");
         assertThat(root.resolve("var/lib/quorate")).isDirectory();
+        for (String file : List.of("alerts.yml", "dashboard.json", "prometheus.yml")) {
+            assertThat(root.resolve("usr/share/quorate/monitoring").resolve(file))
+                    .isNotEmptyFile();
+        }
         assertThat(root.resolve("usr/bin/quorate")).isSymbolicLink().isExecutable();
         try (var jars = Files.list(root.resolve("usr/share/quorate/lib"))) {
             assertThat(jars.filter(jar -> jar.getFileName().toString().startsWith("core-")))

@@ -1,0 +1,306 @@
+# Alert rules for Prometheus; see docs/monitoring.md.
+#
+# Servers with the same labels `job` and `ensemble` are one ensemble. Most rules repeat a condition that the servers
+# evaluate themselves, so its thresholds are in zoo.cfg. A `runbook` is a page below the directory of the installation.
+groups:
+  - name: quorate-availability
+    rules:
+      # The targets of a job with "quorate" in its name, and others that were Quorate servers within the last day.
+      - record: instance:quorate_up
+        expr: |
+          up{job=~".*quorate.*"}
+          or (up and on (job, instance) last_over_time(condition_active{key="not_serving"}[1d]))
+
+      # Also fires for an hour after all targets have vanished from service discovery.
+      - alert: QuorateEnsembleDown
+        expr: |
+          (
+            max by (job, ensemble) (instance:quorate_up) == 0
+            or group by (job, ensemble) (last_over_time(condition_active{key="not_serving"}[1h]))
+          )
+          unless on (job, ensemble) condition_active{key="not_serving"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No server of {{ or $labels.ensemble $labels.job }} serves clients"
+          description: >-
+            The servers are down, have no leader, or cannot be scraped. Start the missing servers. If the majority is
+            lost for good, run quorate recover on a survivor.
+          runbook: docs/runbooks.md#the-majority-is-lost
+
+      - alert: QuorateServerDown
+        expr: instance:quorate_up == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot be scraped"
+          description: >-
+            The server is down or unreachable. Read the end of its log, and start it.
+          runbook: docs/runbooks.md#a-server-is-lost
+
+      # If no server serves, QuorateEnsembleDown fires instead.
+      - alert: QuorateNotServing
+        expr: |
+          condition_active{key="not_serving"} == 1
+          and on (job, ensemble) condition_active{key="not_serving"} == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} runs but serves no clients"
+          description: >-
+            Other servers serve, but this one does not reach the leader, or is still synchronizing. Read its log, and
+            check its election and quorum ports.
+          runbook: docs/runbooks.md#a-server-is-lost
+
+      - alert: QuorateRejoiningWithoutQuorum
+        expr: max by (job, ensemble) (condition_active{key="rejoining_without_quorum"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Too many voters of {{ or $labels.ensemble $labels.job }} have lost their data"
+          description: >-
+            The voters that still have their data are no quorum. Bring back a lost disk, or run quorate recover on the
+            survivor with the newest history.
+          runbook: docs/runbooks.md#the-majority-is-lost
+
+      - alert: QuorateNoSpareVoter
+        expr: max by (job, ensemble) (condition_active{key="no_spare_voter"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "One more failure can stop {{ or $labels.ensemble $labels.job }}"
+          description: >-
+            Stop no server. Bring back the missing voter, or add voters until there are at least three.
+          runbook: docs/runbooks.md#a-server-is-lost
+
+      - alert: QuorateVoterMissing
+        expr: max by (job, ensemble) (condition_active{key="voter_missing"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A voter of {{ or $labels.ensemble $labels.job }} is missing"
+          description: >-
+            A voter is down or unreachable. Find it with quorate status --all, read the end of its log, and start it.
+          runbook: docs/runbooks.md#a-server-is-lost
+
+      - alert: QuorateServerLagging
+        expr: max by (job, ensemble) (condition_active{key="server_lagging"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A server of {{ or $labels.ensemble $labels.job }} does not keep up with the leader"
+          description: >-
+            Its clients read old data. Find it with quorate top, and check its disk, network and JVM pauses.
+          runbook: docs/monitoring.md#conditions
+
+      - alert: QuorateRejoining
+        expr: max by (job, ensemble) (condition_active{key="rejoining"}) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A server of {{ or $labels.ensemble $labels.job }} has lost its data and has not caught up"
+          description: >-
+            It does not vote until it has the data of the leader. Keep the other servers running, and read its log.
+          runbook: docs/runbooks.md#a-disk-is-lost
+
+      - alert: QuorateFrequentElections
+        expr: max by (job, ensemble) (increase(looking_count_total[30m])) > 6
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.job }} changes its leader often"
+          description: >-
+            A server has entered more than six elections within 30 minutes. The logs name the reasons. Check disks,
+            network and JVM pauses, or raise leaderTimeoutMillis.
+          runbook: docs/failover.md#logs-and-metrics
+
+  - name: quorate-memory
+    rules:
+      - alert: QuorateHeapFull
+        expr: max by (job, ensemble) (condition_active{key="heap_full"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.job }} refuses growth: its memory limit is reached"
+          description: >-
+            Reads, deletes and sessions continue. /health names the subtrees that have grown. Stop the client that
+            fills them and delete what is not needed, or raise the heap of every server.
+          runbook: docs/runbooks.md#the-heap-is-full
+
+      - alert: QuorateHeapLow
+        expr: max by (job, ensemble) (condition_active{key="heap_low"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.job }} is close to its memory limit"
+          description: >-
+            At the limit, growth is refused. /health names the subtrees that have grown. Delete what is not needed, or
+            raise the heap of every server.
+          runbook: docs/runbooks.md#the-heap-is-full
+
+  - name: quorate-disk
+    rules:
+      - alert: QuorateDiskStalled
+        expr: condition_active{key="disk_stalled"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The disk of {{ $labels.instance }} completes no writes"
+          description: >-
+            Check the disk and the kernel's log. The server continues when the disk does.
+          runbook: docs/troubleshooting.md#a-disk-that-hangs
+
+      - alert: QuorateDiskLow
+        expr: condition_active{key="disk_low"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is nearly full"
+          description: >-
+            A full disk ends the server. Free space or enlarge the disk, and set autopurge.purgeInterval.
+          runbook: docs/runbooks.md#the-disk-is-full
+
+      # The last line excludes other programs that have metrics of these names.
+      - alert: QuorateDiskFilling
+        expr: |
+          min without (key) (predict_linear(disk_free_bytes[6h], 24 * 3600)) < 0
+          and min without (key) (disk_free_bytes / disk_total_bytes) < 0.4
+          and on (job, instance) condition_active{key="disk_low"}
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} will be full within a day"
+          description: >-
+            At the rate of the last six hours, no space is left in 24 hours. See what grows, and set
+            autopurge.purgeInterval.
+          runbook: docs/runbooks.md#the-disk-is-full
+
+      - alert: QuorateSnapshotFailed
+        expr: condition_active{key="snapshot_failed"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has failed to write a snapshot"
+          description: >-
+            The txn log grows, and a restart takes longer. Check the free space and the permissions of dataDir.
+          runbook: docs/runbooks.md#the-disk-is-full
+
+      - alert: QuoratePurgeFailed
+        expr: condition_active{key="purge_failed"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has failed to delete old files"
+          description: >-
+            Old snapshots and logs fill the disk. Check the permissions of dataDir and dataLogDir.
+          runbook: docs/runbooks.md#the-disk-is-full
+
+      - alert: QuorateSlowFlushes
+        expr: condition_active{key="slow_flushes"} == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} flushes slowly"
+          description: >-
+            Every write waits for a flush. Look for other users of the disk, or give dataLogDir a disk of its own.
+          runbook: docs/troubleshooting.md#a-disk-that-hangs
+
+  - name: quorate-data
+    rules:
+      - alert: QuorateDigestMismatch
+        expr: condition_active{key="digest_mismatch"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "The data of {{ $labels.instance }} differed from the leader's"
+          description: >-
+            Its log names the txn. Compare all servers with quorate doctor, and check this machine's memory and disk.
+          runbook: docs/troubleshooting.md#the-doctor
+
+      - alert: QuorateDamagedFile
+        expr: condition_active{key="damaged_file"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged data file"
+          description: >-
+            The file has not been replaced yet. Keep the other servers running, read this server's log, and check its
+            disk.
+          runbook: docs/troubleshooting.md#damaged-files
+
+      - alert: QuorateDamageHealed
+        expr: condition_active{key="damage_healed"} == 1
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.instance }} has replaced a damaged data file"
+          description: >-
+            Check the disk, and replace it if this happens again.
+          runbook: docs/troubleshooting.md#damaged-files
+
+      - alert: QuorateBackupOld
+        expr: max by (job, ensemble) (condition_active{key="backup_old"}) == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The last backup of {{ or $labels.ensemble $labels.job }} is too old"
+          description: >-
+            Check the job that takes the backups. If you take them less often, raise backupWarningHours.
+          runbook: docs/backup.md
+
+  - name: quorate-connections
+    rules:
+      - alert: QuorateCertificateExpired
+        expr: condition_active{key="certificate_expired"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} has expired"
+          description: >-
+            New TLS connections fail. Restart no server. /health names the store; replace its file, and the server
+            reloads it.
+          runbook: docs/runbooks.md#a-certificate-has-expired
+
+      - alert: QuorateCertificateExpiring
+        expr: condition_active{key="certificate_expiring"} == 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} expires soon"
+          description: >-
+            /health names the store and the time. Replace its file, and the server reloads it.
+          runbook: docs/runbooks.md#a-certificate-has-expired
+
+      - alert: QuorateFewDescriptors
+        expr: |
+          open_file_descriptor_count / max_file_descriptor_count > 0.8
+          and on (job, instance) instance:quorate_up
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors"
+          description: >-
+            Near the limit, the server rejects new clients. Look for a client that leaks connections, or raise ulimit
+            -n.
+          runbook: docs/limits.md#numbers

@@ -1,0 +1,34 @@
+package io.quorate.acceptance.alerts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.quorate.acceptance.harness.Archive;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The files that the distribution has in `monitoring`.
+final class MonitoringFiles {
+    static final ObjectMapper YAML = new YAMLMapper();
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final Path FOLDER = Archive.CHECKOUT.resolve("dist/src/main/monitoring");
+    static final Path RULES = FOLDER.resolve("alerts.yml");
+    static final Path CONFIGURATION = FOLDER.resolve("prometheus.yml");
+
+    private MonitoringFiles() {}
+
+    /// Alerts and recording rules.
+    static List<JsonNode> rules() throws IOException {
+        return YAML.readTree(RULES.toFile()).findParents("expr");
+    }
+
+    static List<JsonNode> alerts() throws IOException {
+        return rules().stream().filter(rule -> rule.has("alert")).toList();
+    }
+
+    static JsonNode dashboard() throws IOException {
+        return JSON.readTree(FOLDER.resolve("dashboard.json").toFile());
+    }
+}

@@ -15,6 +15,7 @@ import io.quorate.runtime.conditions.ConditionMonitor;
 import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.DiskCare;
 import io.quorate.runtime.disk.LogScanner;
 import io.quorate.runtime.disk.MembershipFiles;
 import io.quorate.runtime.disk.SnapshotThread;
@@ -49,6 +50,7 @@ import io.quorate.transport.clients.ClientListener;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,10 +82,13 @@ final class ServerAssembly {
         Measurements measurements = new Measurements();
         Recovered recovered = startup.recover(directory, measurements);
         measurements.count(Metric.DIGEST_MISMATCHES_COUNT, recovered.hasDigestMismatch() ? 1 : 0);
+        DiskCare diskCare = new DiskCare(config, directory);
+        diskCare.makeRoomToStart(recovered.tree());
         Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
         RecentEvents recentEvents = new RecentEvents();
         LiveServerStats stats =
                 new LiveServerStats(config, Version.current().line(), measurements, recentEvents, replica);
+        diskCare.publishStart(stats.diskCondition());
         EventInbox inbox = new EventInbox();
         SocketLoops loops = SocketLoops.forThisMachine();
         shutdown.add(loops::close);
@@ -138,6 +143,11 @@ final class ServerAssembly {
             audit.serverStarted();
         }
         startLoop(loop, clients, peers);
+        diskCare.start(
+                new DiskCare.Running(
+                        stats.diskCondition(), viaLoop(loop, storage), snapshots, stats::status, stats::tree),
+                fatalErrors);
+        shutdown.add(diskCare::stop);
         GracefulStop graceful = new GracefulStop(
                 config.membership().self(),
                 stats::status,
@@ -157,12 +167,21 @@ final class ServerAssembly {
             clientPorts.reload(clients, reload.config());
             storage.setFlushWarningMillis(reload.config().storage().flushWarningMillis());
             purge(snapshots, reload.config().storage());
+            diskCare.setRetainCount(reload.config().storage().retainedSnapshots());
         });
         shutdown.add(graceful::handOver);
         shutdown.add(clients::stopListening);
         // Shutdown begins here, and runs upwards.
         shutdown.add(stats::markStopping);
         return stats;
+    }
+
+    /// Only the replica's thread may queue work for the storage thread, as it flushes by itself when none is queued.
+    private static Executor viaLoop(ReplicaLoop loop, StorageThread storage) {
+        return task -> loop.ask(replica -> {
+            storage.addTask(task);
+            return replica;
+        });
     }
 
     private void watchFile(Consumer<ConfigReload> onReload) {

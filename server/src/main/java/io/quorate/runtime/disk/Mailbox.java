@@ -18,6 +18,7 @@ public final class Mailbox<T> {
     private final ArrayDeque<T> queue = new ArrayDeque<>();
     private final AtomicLong weight = new AtomicLong();
     private boolean closed;
+    private boolean woken;
 
     /// @param limit the total weight of queued items at which {@link #hasRoom} becomes false
     public Mailbox(long limit, ToLongFunction<T> weightOf) {
@@ -51,13 +52,14 @@ public final class Mailbox<T> {
     }
 
     /// Blocks until an item is queued, and takes the oldest items until their weight reaches `batchWeight`.
-    /// Returns an empty list if the mailbox is closed and empty.
+    /// Returns an empty list if the mailbox is empty, and closed or woken.
     public List<T> take(long batchWeight) {
         lock.lock();
         try {
-            while (queue.isEmpty() && !closed) {
+            while (queue.isEmpty() && !closed && !woken) {
                 notEmpty.awaitUninterruptibly();
             }
+            woken = false;
             List<T> taken = new ArrayList<>();
             long takenWeight = 0;
             while (takenWeight < batchWeight && !queue.isEmpty()) {
@@ -66,6 +68,27 @@ public final class Mailbox<T> {
             }
             weight.addAndGet(-takenWeight);
             return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Makes the current or the next {@link #take} return, even without items.
+    public void wake() {
+        lock.lock();
+        try {
+            woken = true;
+            notEmpty.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Whether it is closed, and all items have been taken.
+    public boolean isDrained() {
+        lock.lock();
+        try {
+            return closed && queue.isEmpty();
         } finally {
             lock.unlock();
         }

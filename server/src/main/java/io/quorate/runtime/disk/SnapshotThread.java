@@ -128,12 +128,16 @@ public final class SnapshotThread {
     ///
     /// @throws IOException if the snapshot cannot be written
     public SnapshotExport export(Tree tree) throws IOException, InterruptedException {
-        Callable<SnapshotExport> work = () -> {
+        return call(() -> {
             long began = System.nanoTime();
             SnapshotExport export = directory.export(tree);
             recordSnapshot(tree, began);
             return export;
-        };
+        });
+    }
+
+    /// Runs `work` on this thread, and waits for it. A failure does not stop the server.
+    <T> T call(Callable<T> work) throws IOException, InterruptedException {
         try {
             return executor.submit(work).get();
         } catch (RejectedExecutionException e) {

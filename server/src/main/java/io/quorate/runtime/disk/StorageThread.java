@@ -12,6 +12,8 @@ import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.TtlForms;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -49,9 +51,10 @@ public final class StorageThread {
     private volatile long flushWarningNanos;
     private final Measurements measurements;
     private final Mailbox<Effect.StorageCommand> mailbox = new Mailbox<>(LIMIT_BYTES, StorageThread::weightBytes);
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Thread thread;
 
-    /// The number of commands that are queued or running. Both the caller and the storage thread update it.
+    /// The number of commands and tasks that are queued or running. Both the caller and the storage thread update it.
     private final AtomicInteger pendingCommands = new AtomicInteger();
 
     private volatile long lastFlushNanos;
@@ -106,6 +109,13 @@ public final class StorageThread {
         mailbox.add(commands);
     }
 
+    /// Runs `task` on this thread, between two batches. The caller must be the thread that calls {@link #add}.
+    public void addTask(Runnable task) {
+        pendingCommands.incrementAndGet();
+        tasks.add(task);
+        mailbox.wake();
+    }
+
     /// Whether the caller should execute `commands` itself: they are few appends, and the disk is fast and idle.
     public boolean canExecuteInline(List<Effect.StorageCommand> commands) {
         return !commands.isEmpty()
@@ -130,8 +140,15 @@ public final class StorageThread {
     private void work() {
         while (true) {
             List<Effect.StorageCommand> commands = mailbox.take(BATCH_BYTES);
+            for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+                task.run();
+                pendingCommands.decrementAndGet();
+            }
             if (commands.isEmpty()) {
-                return;
+                if (mailbox.isDrained()) {
+                    return;
+                }
+                continue;
             }
             long waitedSinceNanos = oldestNanos;
             oldestNanos = 0;

@@ -6,6 +6,7 @@ import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
+import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.TxnLog;
 import io.quorate.storage.snapshot.SnapshotExport;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -289,41 +291,12 @@ public final class DataDirectory implements Closeable {
     /// @return false if the snapshot was discarded, because the history was truncated or replaced meanwhile
     /// @throws StorageFailure if the snapshot cannot be written; the log is not affected
     public boolean writeSnapshot(SnapshotSource source) {
-        Zxid zxid = source.zxid();
-        SnapshotForm form = settings.snapshots();
-        SnapshotFile snapshot = SnapshotFile.named(snapshotDirectory, zxid, form.compression());
-        Path unfinished =
-                snapshotDirectory.resolve(UNFINISHED_PREFIX + snapshot.path().getFileName());
-        int rewritesBefore;
-        synchronized (renameLock) {
-            rewritesBefore = historyRewrites;
-        }
-        try {
-            SnapshotFile.write(disk, unfinished, source, form);
-            synchronized (renameLock) {
-                if (historyRewrites != rewritesBefore) {
-                    disk.delete(unfinished);
-                    return false;
-                }
-                disk.rename(unfinished, snapshot.path());
-                disk.syncDirectory(snapshotDirectory);
-                return true;
-            }
-        } catch (IOException failure) {
-            discard(unfinished, failure);
-            throw new StorageFailure(Kind.SNAPSHOT, "cannot write the snapshot " + snapshot, failure);
-        }
+        return SnapshotWriter.write(this, snapshotAt(source.zxid()), source, historyRewrites());
     }
 
-    /// Frees the space for the log. If the deletion fails, the next start deletes the file.
-    private void discard(Path unfinished, IOException cause) {
-        try {
-            if (disk.exists(unfinished)) {
-                disk.delete(unfinished);
-            }
-        } catch (IOException failure) {
-            cause.addSuppressed(failure);
-        }
+    SnapshotFile snapshotAt(Zxid zxid) {
+        SnapshotForm form = settings.snapshots();
+        return SnapshotFile.named(snapshotDirectory, zxid, form.compression());
     }
 
     /// Writes a snapshot like {@link #writeSnapshot} and opens it for reading. Runs on the snapshot thread.
@@ -331,9 +304,7 @@ public final class DataDirectory implements Closeable {
     /// @throws IOException if the history was truncated or replaced meanwhile
     /// @throws StorageFailure if the snapshot cannot be written; the log is not affected
     public SnapshotExport export(SnapshotSource source) throws IOException {
-        Path path = SnapshotFile.named(
-                        snapshotDirectory, source.zxid(), settings.snapshots().compression())
-                .path();
+        Path path = snapshotAt(source.zxid()).path();
         if (!writeSnapshot(source)) {
             throw new IOException("the history was replaced meanwhile");
         }
@@ -402,24 +373,58 @@ public final class DataDirectory implements Closeable {
             return;
         }
         try {
-            Purge purge = new Purge(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes(), retainCount)
-                    .keepingHistory();
-            int rewritesBefore;
-            synchronized (renameLock) {
-                rewritesBefore = historyRewrites;
-            }
+            Purge purge = newPurge(retainCount).keepingHistory();
+            int rewrites = historyRewrites();
             purge.verify();
-            synchronized (renameLock) {
-                if (historyRewrites == rewritesBefore) {
-                    List<Path> purged = purge.execute();
-                    if (!purged.isEmpty()) {
-                        LOG.info("Purged {} files that newer snapshots make obsolete", purged.size());
-                    }
+            boolean unused = unlessRewritten(rewrites, () -> {
+                List<Path> purged = purge.execute();
+                if (!purged.isEmpty()) {
+                    LOG.info("Purged {} files that newer snapshots make obsolete", purged.size());
                 }
-            }
+            });
         } catch (IOException failure) {
             throw new StorageFailure(Kind.SNAPSHOT, "cannot purge " + snapshotDirectory, failure);
         }
+    }
+
+    Purge newPurge(int retainCount) {
+        return new Purge(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes(), retainCount);
+    }
+
+    /// Any thread may ask.
+    public HistoryListing listHistory() throws IOException {
+        synchronized (renameLock) {
+            Zxid durable = log.durable();
+            List<LogFile> logs = LogFile.in(disk, logDirectory);
+            logs.removeIf(file -> file.first().isAfter(durable));
+            return new HistoryListing(historyRewrites, durable, SnapshotFile.in(disk, snapshotDirectory), logs);
+        }
+    }
+
+    int historyRewrites() {
+        synchronized (renameLock) {
+            return historyRewrites;
+        }
+    }
+
+    interface Renaming {
+        void run() throws IOException;
+    }
+
+    /// Renames or deletes files, if {@link #historyRewrites} is still `rewrites`.
+    boolean unlessRewritten(int rewrites, Renaming renaming) throws IOException {
+        synchronized (renameLock) {
+            if (historyRewrites == rewrites) {
+                renaming.run();
+            }
+            return historyRewrites == rewrites;
+        }
+    }
+
+    List<SmallFile> smallFiles() {
+        return Stream.of(epochs.files(), rejoinFiles.files(), List.of(startTimes.file(), peerTxnLimits.file()))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /// Flushes the log and unlocks the directories.
@@ -450,7 +455,7 @@ public final class DataDirectory implements Closeable {
 
     /// Both directories, or the one if they are the same.
     List<Path> directories() {
-        return List.of(snapshotDirectory, logDirectory).stream().distinct().toList();
+        return Stream.of(snapshotDirectory, logDirectory).distinct().toList();
     }
 
     HistoryEnd historyEnd() {

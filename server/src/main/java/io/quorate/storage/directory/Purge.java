@@ -95,7 +95,7 @@ public final class Purge {
         return obsoleteFiles;
     }
 
-    private List<Path> obsoleteFiles() throws IOException {
+    List<Path> obsoleteFiles() throws IOException {
         Zxid oldest = oldestRetained;
         if (oldest == null) {
             return List.of();

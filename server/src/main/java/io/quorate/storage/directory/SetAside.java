@@ -108,6 +108,10 @@ public final class SetAside {
         }
     }
 
+    static List<Path> allFiles(DataDirectory data) throws IOException {
+        return existing(data).values().stream().flatMap(List::stream).toList();
+    }
+
     private static NavigableMap<Integer, List<Path>> existing(DataDirectory data) throws IOException {
         Disk disk = data.disk();
         NavigableMap<Integer, List<Path>> files = new TreeMap<>();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a range of this server's history from the log files, and verifies that it has no gaps.
@@ -25,7 +26,11 @@ public final class HistoryReader implements Closeable {
     private final @Nullable Path beginning;
     private final Zxid from;
     private final Zxid upTo;
+    private final Consumer<LogFile> suspects;
     private @Nullable LogReader reader;
+
+    /// The file that is to blame if the history does not continue.
+    private @Nullable LogFile suspect;
 
     /// The last zxid that has been verified.
     private Zxid last = Zxid.UNKNOWN;
@@ -33,20 +38,33 @@ public final class HistoryReader implements Closeable {
     private Zxid before = Zxid.UNKNOWN;
 
     private HistoryReader(
-            Disk disk, List<LogFile> files, int maxRecordBytes, @Nullable Path beginning, Zxid from, Zxid upTo) {
+            Disk disk,
+            List<LogFile> files,
+            int maxRecordBytes,
+            @Nullable Path beginning,
+            Zxid from,
+            Zxid upTo,
+            Consumer<LogFile> suspects) {
         this.disk = disk;
         this.files = new ArrayDeque<>(files);
         this.maxRecordBytes = maxRecordBytes;
         this.beginning = beginning;
         this.from = from;
         this.upTo = upTo;
+        this.suspects = suspects;
     }
 
     /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later, durable txn.
     ///
     /// @param beginning the first file of the history, if this process created it; its header has no previous zxid
     static HistoryReader open(
-            Disk disk, Path directory, int maxRecordBytes, @Nullable Path beginning, Zxid from, Zxid upTo)
+            Disk disk,
+            Path directory,
+            int maxRecordBytes,
+            @Nullable Path beginning,
+            Zxid from,
+            Zxid upTo,
+            Consumer<LogFile> suspects)
             throws IOException {
         List<LogFile> files = LogFile.in(disk, directory);
         int first = 0;
@@ -55,13 +73,25 @@ public final class HistoryReader implements Closeable {
                 first = i;
             }
         }
-        return new HistoryReader(disk, files.subList(first, files.size()), maxRecordBytes, beginning, from, upTo);
+        return new HistoryReader(
+                disk, files.subList(first, files.size()), maxRecordBytes, beginning, from, upTo, suspects);
     }
 
     /// The next txn; null once `upTo` has been returned.
     ///
     /// @throws IOException if the log has a gap or cannot be verified
     public @Nullable Entry next() throws IOException {
+        try {
+            return read();
+        } catch (IOException failure) {
+            if (suspect != null) {
+                suspects.accept(suspect);
+            }
+            throw failure;
+        }
+    }
+
+    private @Nullable Entry read() throws IOException {
         while (!last.equals(upTo)) {
             LogReader current = reader == null ? nextFile() : reader;
             Entry entry = current.next();
@@ -96,6 +126,9 @@ public final class HistoryReader implements Closeable {
         }
         LogReader opened = LogReader.open(disk, file, maxRecordBytes);
         reader = opened;
+        if (opened.validBytes() == 0) {
+            suspect = file;
+        }
         Zxid previous = opened.previous();
         if (previous.equals(Zxid.ZERO) && !file.path().equals(beginning)) {
             throw new IOException("the log file " + file + " does not record the previous zxid");
@@ -110,6 +143,7 @@ public final class HistoryReader implements Closeable {
             throw new IOException("the log file " + file + " was created when the log ended at " + previous
                     + ", but the file before it ends at " + last);
         }
+        suspect = file;
         return opened;
     }
 

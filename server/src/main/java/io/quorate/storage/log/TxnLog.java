@@ -9,6 +9,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public final class TxnLog {
 
     /// The first file of the history, if this process created it. Read by any thread.
     private volatile @Nullable Path firstFile;
+
+    /// The part of the open file that holds no txns yet. Read by any thread.
+    private volatile long preallocatedBytes;
+
+    private volatile Consumer<LogFile> suspects = log -> {};
 
     /// Work that must be durable before the next log file is created.
     public interface Precondition {
@@ -154,7 +160,17 @@ public final class TxnLog {
     /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later,
     /// durable txn. Any thread may call this.
     public HistoryReader history(Zxid from, Zxid upTo) throws IOException {
-        return HistoryReader.open(disk, directory, settings.maxRecordBytes(), firstFile, from, upTo);
+        return HistoryReader.open(disk, directory, settings.maxRecordBytes(), firstFile, from, upTo, suspects);
+    }
+
+    /// @param consumer is told of a file that a {@link HistoryReader} could not read to its end; must not block
+    public void reportSuspectsTo(Consumer<LogFile> consumer) {
+        suspects = consumer;
+    }
+
+    /// The part of the open file's size that holds no txns yet. Any thread may ask.
+    public long preallocatedBytes() {
+        return preallocatedBytes;
     }
 
     /// The bytes written to the current file; 0 if the next txn starts a new file.
@@ -223,6 +239,7 @@ public final class TxnLog {
         preallocate(output, fileUsedBytes + unwritten.size());
         output.write(unwritten.buffer(), 0, unwritten.size());
         fileUsedBytes += unwritten.size();
+        preallocatedBytes = Math.max(0, fileSizeBytes - fileUsedBytes);
         unwritten.reset();
         firstUnwritten = null;
     }
@@ -263,6 +280,7 @@ public final class TxnLog {
         }
         file = null;
         filePath = null;
+        preallocatedBytes = 0;
     }
 
     private void checkUsable() {

@@ -1,0 +1,197 @@
+package io.quorate.runtime.disk;
+
+import io.quorate.admin.DiskCondition;
+import io.quorate.admin.DiskSpace;
+import io.quorate.replica.Status;
+import io.quorate.runtime.configuration.DiskGuards;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.SpaceGauge.Reading;
+import io.quorate.runtime.disk.SpaceGauge.Volume;
+import io.quorate.runtime.lifecycle.FailureKind;
+import io.quorate.runtime.lifecycle.FatalErrorHandler;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.Maintenance;
+import io.quorate.storage.directory.RejoinMarker;
+import io.quorate.tree.Tree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks after a server's disk, on threads that never delay a request: `disk-watch` measures and publishes the free
+/// space, `disk-reclaim` frees some when it runs out, and `file-check` runs the {@link BackgroundCheck}.
+public final class DiskCare {
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
+
+    /// What a znode takes in a snapshot, besides its path and data.
+    private static final int ZNODE_BYTES = 80;
+
+    /// The space is measured again before a writer with this rate could have used it up.
+    private static final long FASTEST_BYTES_PER_MILLI = 512 << 10;
+
+    private static final long MIN_INTERVAL_MILLIS = 50;
+    private static final long MAX_INTERVAL_MILLIS = 1000;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ServerConfig.Directories directories;
+    private final DiskGuards guards;
+    private final DataDirectory directory;
+    private final SpaceGauge gauge;
+    private final @Nullable SpaceReclaimer reclaimer;
+    private final AtomicLong unpublishedReclaimedBytes = new AtomicLong();
+    private final Semaphore shortage = new Semaphore(0);
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile int retainCount;
+    private volatile long snapshotBytes;
+
+    /// Whether damage from the start has not healed yet.
+    private boolean awaitsPeers;
+
+    /// The access to the running server.
+    ///
+    /// @param storageThread runs work between two batches of storage commands
+    /// @param status does not block
+    /// @param committed the tree if it is known to be committed, otherwise null
+    public record Running(
+            DiskCondition condition,
+            Executor storageThread,
+            SnapshotThread snapshots,
+            Supplier<Status> status,
+            Supplier<@Nullable Tree> committed) {}
+
+    public DiskCare(ServerConfig config, DataDirectory directory) {
+        this.directory = directory;
+        directories = config.directories();
+        guards = config.storage().guards();
+        retainCount = config.storage().retainedSnapshots();
+        gauge = SpaceGauge.of(config);
+        reclaimer = guards.purgesWhenLow()
+                ? new SpaceReclaimer(directory, gauge, unpublishedReclaimedBytes::addAndGet)
+                : null;
+    }
+
+    public void setRetainCount(int count) {
+        retainCount = count;
+    }
+
+    /// Frees space if the disk is nearly full. Call it after recovery, and before the first file is created.
+    public void makeRoomToStart(Tree recovered) {
+        snapshotBytes = snapshotBytesOf(recovered.znodeCount(), recovered.approximateDataSize());
+        try {
+            if (reclaimer != null) {
+                reclaimer.reclaim(retainCount, snapshotBytes, null);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot free disk space: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static long snapshotBytesOf(int znodes, long pathAndDataBytes) {
+        return pathAndDataBytes + (long) ZNODE_BYTES * znodes;
+    }
+
+    public void start(Running server, FatalErrorHandler fatalErrors) {
+        DiskCondition condition = server.condition();
+        Checkpoints checkpoints = new Checkpoints(
+                new Maintenance(directory), server.storageThread(), server.snapshots(), server.committed());
+        BackgroundCheck check = new BackgroundCheck(directory, checkpoints, condition, guards.checkBytesPerSecond());
+        directory.log().reportSuspectsTo(check::suspect);
+        threads.add(fatalErrors.thread("file-check", FailureKind.UNEXPECTED, check));
+        threads.add(fatalErrors.thread("disk-watch", FailureKind.UNEXPECTED, () -> watch(server)));
+        SpaceReclaimer allowed = reclaimer;
+        if (allowed != null) {
+            threads.add(
+                    fatalErrors.thread("disk-reclaim", FailureKind.UNEXPECTED, () -> reclaim(allowed, checkpoints)));
+        }
+        for (Thread thread : threads) {
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    /// Publishes what is known before the server answers its first question.
+    public void publishStart(DiskCondition condition) {
+        String damage = directory.damage();
+        if (damage != null) {
+            awaitsPeers = true;
+            condition.onDamageFound(damage);
+        }
+        long unused = measure(condition);
+    }
+
+    private void watch(Running server) {
+        Maintenance maintenance = new Maintenance(directory);
+        try {
+            while (true) {
+                Status.Counts counts = server.status().get().counts();
+                snapshotBytes = snapshotBytesOf(counts.znodes(), counts.approximateSizeBytes());
+                Thread.sleep(measure(server.condition()));
+                maintenance.recordHistoryEnd();
+                if (awaitsPeers && directory.damage() == null && directory.rejoinMarker() == RejoinMarker.NONE) {
+                    awaitsPeers = false;
+                    LOG.info("Healed: this server has its history from the leader, and votes again");
+                    server.condition().onDamageHealed(System.currentTimeMillis());
+                }
+            }
+        } catch (InterruptedException e) {
+            // The server is stopping.
+        }
+    }
+
+    /// @return the milliseconds until the next measurement
+    private long measure(DiskCondition condition) {
+        condition.addReclaimedBytes(unpublishedReclaimedBytes.getAndSet(0));
+        Reading space = gauge.read(snapshotBytes);
+        condition.setSpace(
+                spaceOf(directories.data(), space.data(), condition.dataSpace()),
+                spaceOf(directories.log(), space.log(), condition.logSpace()));
+        if (space.isBelow(SpaceLevels::purgeBytes) && shortage.availablePermits() == 0) {
+            shortage.release();
+        }
+        long freeBytes = Math.min(space.data().freeBytes(), space.log().freeBytes());
+        return Math.clamp(freeBytes / FASTEST_BYTES_PER_MILLI, MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS);
+    }
+
+    /// A low disk needs a tenth more to recover, so that each snapshot does not end and begin the condition.
+    private static DiskSpace spaceOf(Path path, Volume volume, @Nullable DiskSpace before) {
+        SpaceLevels levels = volume.levels();
+        long lowBytes = levels.totalBytes() > 0 ? levels.announceBytes() : 0;
+        boolean wasLow = before != null && before.isLow();
+        return new DiskSpace(
+                path, volume.freeBytes(), levels.totalBytes(), wasLow ? lowBytes + lowBytes / 10 : lowBytes);
+    }
+
+    private void reclaim(SpaceReclaimer allowed, Checkpoints checkpoints) {
+        try {
+            while (true) {
+                shortage.acquire();
+                try {
+                    allowed.reclaim(retainCount, snapshotBytes, checkpoints);
+                } catch (IOException e) {
+                    LOG.warn("Cannot free disk space: {}", e.getMessage());
+                    Thread.sleep(RETRY_DELAY);
+                }
+            }
+        } catch (InterruptedException e) {
+            // The server is stopping.
+        }
+    }
+
+    public void stop() throws InterruptedException {
+        threads.forEach(Thread::interrupt);
+        for (Thread thread : threads) {
+            boolean unused = thread.join(STOP_TIMEOUT);
+        }
+    }
+}

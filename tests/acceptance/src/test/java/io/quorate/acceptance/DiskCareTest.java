@@ -1,0 +1,81 @@
+package io.quorate.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Volume;
+import io.quorate.harness.Eventually;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// A running server heals its own files, and frees space before its disk is full.
+final class DiskCareTest {
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @Test
+    void aStandaloneServerHealsItsFilesFromMemory() throws Exception {
+        Ensemble ensemble = testbed.ensemble(1, Map.of("fileCheckBytesPerSecond", "2000000000", "preAllocSize", "64"))
+                .start();
+        Member alone = ensemble.member(1);
+        Path log;
+        try (StockClient client = StockClient.connect(alone)) {
+            Flood.create(client.zk(), "/a", 20);
+            log = alone.data().logs().getFirst();
+            try (var file = new RandomAccessFile(log.toFile(), "rw")) {
+                file.seek(DataFiles.records(log).getFirst().entry());
+                file.writeLong(-1);
+            }
+            Files.delete(alone.data().acceptedEpoch());
+
+            Path setAside = log.resolveSibling("damaged-1-" + log.getFileName());
+            Eventually.holds("the log is set aside", () -> Files.exists(setAside));
+            Eventually.holds(
+                    "the epoch is back", () -> Files.exists(alone.data().acceptedEpoch()));
+            Flood.create(client.zk(), "/b", 20);
+        }
+        TreeImage before = TreeImage.through(alone);
+        alone.stop();
+        alone.start();
+        ensemble.awaitServing();
+
+        assertThat(before.differences(TreeImage.through(alone))).isEmpty();
+    }
+
+    /// Neither `autopurge` nor `snapCount` would ever delete a file here.
+    @Test
+    void aServerWritesMoreThanItsDiskHolds() throws Exception {
+        Ensemble ensemble = testbed.ensemble(1, Map.of());
+        Member alone = ensemble.member(1);
+        Volume volume = Volume.mount(alone.directory().resolve("volume"), 32 * 1024);
+        assumeTrue(volume != null, "nobody may mount a file system here");
+        Path data = testbed.closing(volume).root().resolve("data");
+        alone.setDirectories(data, data);
+        ensemble.start();
+
+        try (StockClient client = StockClient.connect(alone)) {
+            client.create("/a");
+            for (int i = 0; i < 400; i++) {
+                client.zk().setData("/a", new byte[100_000], i);
+                // A stalled machine must not let the client outrun the server.
+                Eventually.holds("the server has made room", () -> data.toFile().getUsableSpace() > 1 << 20);
+            }
+        }
+        alone.stop();
+        alone.start();
+        ensemble.awaitServing();
+
+        try (StockClient client = StockClient.connect(alone)) {
+            assertThat(client.zk().exists("/a", false).getVersion()).isEqualTo(400);
+        }
+    }
+}

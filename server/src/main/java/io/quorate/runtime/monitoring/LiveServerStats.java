@@ -27,7 +27,6 @@ import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.InternalConnections;
 import io.quorate.tree.Tree;
-import io.quorate.zab.quorum.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -41,7 +40,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -280,27 +278,7 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public Configured configured() {
-        ServerConfig.Membership membership = config.membership();
-        ServerConfig.Timing timing = config.timing();
-        Membership member = membership.standalone()
-                ? null
-                : new Membership(
-                        timing.initLimitTicks(),
-                        timing.syncLimitTicks(),
-                        membership.own().address().electionPort(),
-                        membership.own().address().quorumPort());
-        return new Configured(
-                clientPort,
-                secureClientPort,
-                config.directories().snapshots(),
-                config.directories().logs(),
-                timing.tickMillis(),
-                config.clients().maxPerAddress(),
-                timing.minSessionTimeoutMillis(),
-                timing.maxSessionTimeoutMillis(),
-                config.clients().backlog(),
-                membership.self().value(),
-                member);
+        return StateTranslation.configured(config, clientPort, secureClientPort);
     }
 
     @Override
@@ -348,41 +326,12 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public List<Peer> peers() {
-        return status.standalone()
-                ? List.of()
-                : status.config().members().values().stream()
-                        .map(LiveServerStats::translate)
-                        .toList();
-    }
-
-    private static Peer translate(Member member) {
-        return new Peer(
-                member.server().value(),
-                member.address().host(),
-                member.addresses().stream()
-                        .map(address -> address.host() + ":" + address.quorumPort())
-                        .toList(),
-                member.addresses().stream()
-                        .map(address -> address.host() + ":" + address.electionPort())
-                        .toList(),
-                Objects.requireNonNullElse(member.clientAddress(), ""),
-                Objects.requireNonNullElse(member.secureClientAddress(), ""),
-                member.votes());
+        return StateTranslation.peers(status);
     }
 
     @Override
     public List<Quota> quotas() {
-        Tree now = tree;
-        return now.quotas().keyList().stream()
-                .map(now::quotaOf)
-                .filter(Objects::nonNull)
-                .map(quota -> new Quota(
-                        quota.prefix(),
-                        quota.countLimit(),
-                        quota.bytesLimit(),
-                        quota.usage().count(),
-                        quota.usage().bytes()))
-                .toList();
+        return StateTranslation.quotas(tree);
     }
 
     @Override

@@ -316,7 +316,8 @@ final class SnapshotCommandsTest {
         ensemble.allExcept(last).forEach(Member::stop);
         Eventually.holds("it has lost its quorum", () -> last.mode().isEmpty());
         HttpResponse<byte[]> answer = restore(last, snapshot);
-        assertThat(answer.statusCode()).as(text(answer)).isEqualTo(503);
+        assertThat(text(answer)).contains("not currently serving requests");
+        assertThat(answer.statusCode()).isEqualTo(200);
     }
 
     @Test

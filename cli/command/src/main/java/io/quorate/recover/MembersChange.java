@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param file the `zoo.cfg` that lists the members or names their file; null if no file changes
 /// @param dynamic whether the members are in a dynamic file. That file is not replaced, as its name has its version
-/// @param shrinks whether this server becomes the only voter
+/// @param shrinks whether this server gets the only vote
 record MembersChange(
         ServerConfig.Membership membership, @Nullable Path file, boolean dynamic, boolean shrinks, long epoch) {
 
@@ -88,9 +88,7 @@ record MembersChange(
         if (file == null) {
             return;
         }
-        EnsembleConfig after = shrinks
-                ? RecoveredMembers.withOnlyVoter(membership.self(), membership.ensemble(), epoch)
-                : RecoveredMembers.unchanged(membership.ensemble(), epoch);
+        EnsembleConfig after = after();
         try {
             keepCopy(file);
             MembershipFiles files = new MembershipFiles(new RealDisk(), membership.self(), file);
@@ -105,6 +103,15 @@ record MembersChange(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private EnsembleConfig after() {
+        if (!shrinks) {
+            return RecoveredMembers.unchanged(membership.ensemble(), epoch);
+        }
+        return isReconfigurable()
+                ? RecoveredMembers.withOnlyWeight(membership.self(), membership.ensemble(), epoch)
+                : RecoveredMembers.withOnlyVoter(membership.self(), membership.ensemble(), epoch);
     }
 
     private void keepCopy(Path original) throws IOException {

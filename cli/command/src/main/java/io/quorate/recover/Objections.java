@@ -42,6 +42,9 @@ final class Objections {
             withData.add(own.server());
             withData.sort(null);
         }
+        if (mayVote && configurations.voterIds().equals(List.of(own.server()))) {
+            return Optional.of("No recovery is needed: this server is intact, and the only voter. Start it.");
+        }
         if (configurations.isQuorum(withData)) {
             return Optional.of("No recovery is needed: the data of " + servers(withData)
                     + " makes a quorum. Start this server. If no leader is elected then, run 'quorate doctor'.");

@@ -6,11 +6,9 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.survivor.ReadableHistory;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.tree.Tree;
-import io.quorate.zab.quorum.Member;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// What `quorate recover` prints, as lines.
 final class RecoveryText {
@@ -54,7 +52,7 @@ final class RecoveryText {
         lines.add("  The old files stay in " + directories(config) + ", as " + Survivor.keptPrefix(change.epoch())
                 + "*.");
         if (change.shrinks()) {
-            lines.add("  In " + change.file() + ", this server becomes the only voter, and the others observers.");
+            lines.add("  In " + change.file() + ", this server gets the only vote; the others " + (change.isReconfigurable() ? "get the weight 0." : "become observers."));
         } else if (!config.membership().standalone()) {
             lines.add("  The members stay the same.");
         }
@@ -89,30 +87,15 @@ final class RecoveryText {
         lines.add("It serves alone, and has the only copy of new writes. To grow back:");
         lines.add("  1. Start " + Objections.servers(formerVoters)
                 + ", or replacements with the former zoo.cfg and myid. "
-                + (change.isReconfigurable() ? "They join as observers." : "They wait for step 2."));
+                + (change.isReconfigurable() ? "They join without a vote." : "They wait for step 2."));
         if (change.isReconfigurable()) {
-            lines.add("  2. Make them voters, in 'quorate shell':");
-            lines.add("       reconfig " + (membership.ensemble().groups() == null ? "-add " : "-members ") + "'"
-                    + formerLines(membership) + "'");
+            lines.add("  2. Give them their votes back, in 'quorate shell':");
+            lines.add("       reconfig -members '" + String.join(",", membership.ensemble().lines().lines().toList()) + "'");
         } else {
             lines.add("  2. Put back this server's configuration, and restart it:");
             lines.add("       cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file()))));
         }
         return lines;
-    }
-
-    private static String formerLines(ServerConfig.Membership membership) {
-        if (membership.ensemble().groups() != null) {
-            return membership.ensemble().lines().lines().collect(Collectors.joining(","));
-        }
-        return membership.ensemble().members().values().stream()
-                .filter(member -> member.votes() && !member.server().equals(membership.self()))
-                .map(RecoveryText::line)
-                .collect(Collectors.joining(","));
-    }
-
-    private static String line(Member member) {
-        return "server." + member.server() + "=" + member.specification();
     }
 
     private static String quoted(Path path) {

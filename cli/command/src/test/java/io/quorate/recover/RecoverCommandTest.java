@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,16 +130,27 @@ final class RecoverCommandTest {
     }
 
     @Test
-    void withReconfigurationALostServerReturnsAsAnObserver() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "reconfigEnabled=true\n").start()) {
+    void withReconfigurationLostServersReturnAndGetTheirVotesBack() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "reconfigEnabled=true\nskipACL=yes\n").start()) {
             writeWithAndWithoutSurvivor(servers);
             servers.stop();
-            assertThat(recover(servers).succeeded()).contains("reconfig -add 'server.1=127.0.0.1:");
+            String members = recover(servers).succeeded().replaceFirst("(?s).*reconfig -members '(.*)'.*", "$1");
             startAloneAndWrite(servers);
             servers.start();
-            servers.stop(1);
-            servers.start();
-            assertThat(servers.status(1).observes(new ServerId(1))).isTrue();
+            assertThat(servers.status(1).config().mayLead(new ServerId(1))).isFalse();
+            var admin = new ZooKeeperAdmin(servers.address(SURVIVOR), 40_000, _ -> {});
+            while (servers.status(SURVIVOR).config().groups() != null) {
+                try {
+                    byte[] _ = admin.reconfigure(null, null, members, -1, null);
+                } catch (KeeperException.ConnectionLossException
+                        | KeeperException.NewConfigNoQuorum
+                        | KeeperException.ReconfigInProgress _) {
+                    // Try again.
+                }
+            }
+            admin.close();
+            servers.await(() -> Stream.of(1, 2).allMatch(id -> servers.status(id).config().groups() == null));
+            servers.stop(SURVIVOR);
             assertThat(children(servers, 1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
         }
     }

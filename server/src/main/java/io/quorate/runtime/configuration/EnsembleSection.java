@@ -61,8 +61,8 @@ final class EnsembleSection {
         return ensemble.voters() > 1 || ensembleOfOneAllowed || isShrunk();
     }
 
-    /// `quorate recover` leaves one voter with observers. Other servers adopt that configuration whatever their
-    /// `standaloneEnabled`, and their `zoo.cfg` may be read-only. Without a version, it is a mistake in the file.
+    /// `quorate recover` may leave one voter with observers in a dynamic file, and cannot set `standaloneEnabled` in a
+    /// read-only `zoo.cfg`. Without a version, such a configuration is a mistake in the file.
     private boolean isShrunk() {
         return ensemble.version() > 0
                 && ensemble.voters() == 1

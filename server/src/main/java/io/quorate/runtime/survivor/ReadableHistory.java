@@ -11,13 +11,12 @@ import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.StorageSettings;
-import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.OverlayDisk;
+import io.quorate.storage.log.IntactRecords;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.log.LogRepair;
 import io.quorate.storage.log.LogReplayer;
-import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -119,10 +118,10 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
     private static List<String> laterTxns(Disk disk, Path directory, StorageSettings settings, Zxid last)
             throws IOException {
         List<String> clauses = new ArrayList<>();
-        for (LogSummary log : new Inspection(disk, settings.maxRecordBytes()).logs(directory)) {
-            Zxid end = log.last().orElse(log.nameZxid());
+        for (LogFile log : LogFile.in(disk, directory)) {
+            Zxid end = IntactRecords.lastZxid(disk, log, settings.maxRecordBytes());
             if (end.isAfter(last)) {
-                clauses.add(log.file() + " has later txns, at least up to " + end);
+                clauses.add(log.path() + " has later txns, at least up to " + end);
             }
         }
         return clauses;

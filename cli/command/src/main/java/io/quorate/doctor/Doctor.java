@@ -89,7 +89,11 @@ final class Doctor {
             ClockCheck.check(servers, configurations, findings);
             servers.forEach(server -> summary.add(server.name() + ": "
                     + server.mode().map(mode -> mode + ", ").orElse("")
-                    + server.version().orElse(server.refuses() ? "runs, but " + server.silence() : "no answer")
+                    + server.version()
+                            .orElse(
+                                    server.refuses()
+                                            ? "runs, but " + server.silence()
+                                            : server.answersAtAll() ? "runs, but does not serve" : "no answer")
                     + HeapCheck.check(server, findings)
                             .map(contents -> "; " + contents.znodes() + " znodes with "
                                     + ByteSize.text(contents.bytes()) + ", " + contents.need())

@@ -52,7 +52,8 @@ final class RecoveryText {
         lines.add("  The old files stay in " + directories(config) + ", as " + Survivor.keptPrefix(change.epoch())
                 + "*.");
         if (change.shrinks()) {
-            lines.add("  In " + change.file() + ", this server gets the only vote; the others " + (change.isReconfigurable() ? "get the weight 0." : "become observers."));
+            lines.add("  In " + change.file() + ", this server gets the only vote; the others "
+                    + (change.isReconfigurable() ? "get the weight 0." : "become observers."));
         } else if (!config.membership().standalone()) {
             lines.add("  The members stay the same.");
         }
@@ -90,7 +91,8 @@ final class RecoveryText {
                 + (change.isReconfigurable() ? "They join without a vote." : "They wait for step 2."));
         if (change.isReconfigurable()) {
             lines.add("  2. Give them their votes back, in 'quorate shell':");
-            lines.add("       reconfig -members '" + String.join(",", membership.ensemble().lines().lines().toList()) + "'");
+            lines.add("       reconfig -members '"
+                    + String.join(",", membership.ensemble().lines().lines().toList()) + "'");
         } else {
             lines.add("  2. Put back this server's configuration, and restart it:");
             lines.add("       cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file()))));

@@ -102,8 +102,8 @@ final class RecoverCommandTest {
             Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
             assertThat(recover(servers).refused()).contains("The server must be stopped");
             writeWithAndWithoutSurvivor(servers);
-            servers.stop(1);
-            servers.await(() -> servers.status(2).leader() == null);
+            servers.stop();
+            servers.launch(2);
             assertThat(recover(servers).refused()).contains("the data of servers 2 and 3 makes a quorum");
             servers.stop(2);
 
@@ -137,7 +137,8 @@ final class RecoverCommandTest {
             String members = recover(servers).succeeded().replaceFirst("(?s).*reconfig -members '(.*)'.*", "$1");
             startAloneAndWrite(servers);
             servers.start();
-            assertThat(servers.status(1).config().mayLead(new ServerId(1))).isFalse();
+            servers.await(() ->
+                    Stream.of(1, 2).noneMatch(id -> servers.status(id).config().mayLead(new ServerId(id))));
             var admin = new ZooKeeperAdmin(servers.address(SURVIVOR), 40_000, _ -> {});
             while (servers.status(SURVIVOR).config().groups() != null) {
                 try {
@@ -149,7 +150,8 @@ final class RecoverCommandTest {
                 }
             }
             admin.close();
-            servers.await(() -> Stream.of(1, 2).allMatch(id -> servers.status(id).config().groups() == null));
+            servers.await(() ->
+                    Stream.of(1, 2).allMatch(id -> servers.status(id).config().groups() == null));
             servers.stop(SURVIVOR);
             assertThat(children(servers, 1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
         }

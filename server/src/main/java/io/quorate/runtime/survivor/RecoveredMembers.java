@@ -30,14 +30,17 @@ public final class RecoveredMembers {
                 .forEach(member -> weights.put(member.server(), member.server().equals(self) ? 1L : 0L));
         SortedMap<Long, SortedSet<ServerId>> groups = new TreeMap<>();
         groups.put(1L, new TreeSet<>(weights.keySet()));
-        return new EnsembleConfig(members, new WeightedGroups(groups, weights), Zxid.startOf(epoch).value());
+        return new EnsembleConfig(
+                members,
+                new WeightedGroups(groups, weights),
+                Zxid.startOf(epoch).value());
     }
 
     /// Without reconfiguration, the others keep their old configuration, and must not get the new history: they could
     /// elect a second leader with it. So they must not be sent votes.
     ///
-    /// `self` is the only voter, and there are no groups. The others stay as observers: a server answers only members
-    /// on its election port, and a returning server learns of the recovery from that answer.
+    /// `self` is the only voter, and there are no groups. The others stay as observers: a server answers
+    /// only members on its election port, and a returning server learns of the recovery from that answer.
     public static EnsembleConfig withOnlyVoter(ServerId self, EnsembleConfig before, long epoch) {
         SortedMap<ServerId, Member> members = new TreeMap<>();
         before.members().forEach((id, member) -> {
@@ -48,6 +51,7 @@ public final class RecoveredMembers {
     }
 
     private static Member withRole(Member member, Member.Role role) {
-        return new Member(member.server(), member.addresses(), role, member.clientAddress(), member.secureClientAddress());
+        return new Member(
+                member.server(), member.addresses(), role, member.clientAddress(), member.secureClientAddress());
     }
 }

@@ -178,7 +178,10 @@ final class SurvivorTest {
         try (Survivor survivor = open()) {
             assertThat(survivor.history().tree().zxid()).isBetween(Zxid.of(1, 11), Zxid.of(1, 19));
             assertThat(String.join("\n", survivor.history().damage()))
-                    .contains("log.10000000b is damaged", "log.10000000b has later txns, at least up to 0x100000014", "log.100000015 has later txns, at least up to " + LAST);
+                    .contains(
+                            "log.10000000b is damaged",
+                            "log.10000000b has later txns, at least up to 0x100000014",
+                            "log.100000015 has later txns, at least up to " + LAST);
             assertThat(survivor.mayVote()).isFalse();
         }
         recover();

@@ -53,7 +53,7 @@ final class FourLetterWordsTest {
                 assertThat(reply).as(word).isNotEmpty();
                 assertThat(reply.equals(word + " is not executed because it is not in the whitelist.\n"))
                         .as(word)
-                        .isEqualTo(!List.of("srvr", "stat", "ruok").contains(word));
+                        .isEqualTo(!List.of("srvr", "cond", "stat", "ruok").contains(word));
             }
         }
     }

@@ -112,14 +112,14 @@ groups:
           runbook: docs/runbooks.md#a-disk-is-lost
 
       - alert: QuorateFrequentElections
-        expr: max by (job, ensemble) (increase(looking_count_total[30m])) > 6
+        expr: max by (job, ensemble) (increase(unavailable_time_count[30m])) > 6
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "{{ or $labels.ensemble $labels.job }} changes its leader often"
           description: >-
-            A server has entered more than six elections within 30 minutes. The logs name the reasons. Check disks,
+            A server has seen more than six elections or handovers in 30 minutes. The logs say why. Check disks,
             network and JVM pauses, or raise leaderTimeoutMillis.
           runbook: docs/failover.md#logs-and-metrics
 

@@ -54,10 +54,10 @@ tests:
   - name: a rolling restart is silent, an election every two minutes is not; a summary names the ensemble or the job
     interval: 1m
     input_series:
-      - {series: 'looking_count_total{job="zk", ensemble="a", instance="a1"}', values: 0+0.5x40}
-      - {series: 'looking_count_total{job="zk", ensemble="a", instance="a2"}', values: 0+0.5x40}
-      - {series: 'looking_count_total{job="zk", ensemble="b", instance="b1"}', values: 20x20 21 22 1 2 3x16}
-      - {series: 'looking_count_total{job="other", instance="1"}', values: 0+0.5x40}
+      - {series: 'unavailable_time_count{job="zk", ensemble="a", instance="a1"}', values: 0+0.5x40}
+      - {series: 'unavailable_time_count{job="zk", ensemble="a", instance="a2"}', values: 0+0.5x40}
+      - {series: 'unavailable_time_count{job="zk", ensemble="b", instance="b1"}', values: 20x20 21 22 1 2 3x16}
+      - {series: 'unavailable_time_count{job="other", instance="1"}', values: 0+0.5x40}
     alert_rule_test:
       - {eval_time: 10m, alertname: QuorateFrequentElections}
       - eval_time: 40m
@@ -67,7 +67,7 @@ tests:
             exp_annotations:
               <<: &advice
                 description: >-
-                  A server has entered more than six elections within 30 minutes. The logs name the reasons. Check
+                  A server has seen more than six elections or handovers in 30 minutes. The logs say why. Check
                   disks, network and JVM pauses, or raise leaderTimeoutMillis.
                 runbook: docs/failover.md#logs-and-metrics
               summary: a changes its leader often

@@ -77,7 +77,7 @@ async function visitSessions(page, picture) {
   assert.equal(await page.getByRole('link', { name: '/app/here' }).isVisible(), true);
   assert.equal(await search.evaluate((it) => it === document.activeElement), true);
   await picture('sessions');
-  // The title "session timeout" takes two lines on a phone.
+  // "session timeout" is the longest title beside a cell.
   await page.setViewportSize({ width: 390, height: 760 });
   assert.deepEqual(await overflowing(page), []);
   await page.setViewportSize({ width: 1200, height: 760 });

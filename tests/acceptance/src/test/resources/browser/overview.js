@@ -14,6 +14,7 @@ async function visitCharts(page) {
   }
   await page.locator('#chart-znodes .second dd').getByText('1', { exact: true }).waitFor();
   await page.locator('#chart-heap .limit dd').getByText('MiB').waitFor();
+  await page.locator('#chart-disk .first dd').getByText('iB').waitFor();
   await page.locator('#chart-requests .mark').first().waitFor({ state: 'attached' });
   const status = await page.evaluate(async () => (await fetch('api/samples?after=soon')).status);
   assert.equal(status, 400);

@@ -2,8 +2,9 @@
 // for screen readers it is a slider that moves through the samples.
 
 import { html, nothing, svg } from '../lib/lit-html.js';
+import { guard } from '../lib/directives/guard.js';
 import { clock } from '../format.js';
-import { t } from '../words.js';
+import { language, t } from '../words.js';
 
 /// The coordinates of the lines. They are stretched to the size of the chart.
 const WIDTH = 1000;
@@ -64,30 +65,35 @@ function line(period, { key, type }, top) {
     </g>`;
 }
 
+/// A move of the pointer draws the page, but changes nothing that depends only on the period.
+const once = (period, make) => guard([period, language()], make);
+
+const backdrop = (period, series, top) => svg`
+  ${period.outages.map(({ from, to }) => svg`
+    <rect class="outage" x=${percent(share(period, from))} width=${percent(share(period, to) - share(period, from))} height="100%"></rect>`)}
+  ${['0', '50%', '100%'].map((y) => svg`<line class="grid" x2="100%" y1=${y} y2=${y}></line>`)}
+  <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none">${series.toReversed().map((one) => line(period, one, top))}</svg>
+  ${period.elections.map((uptime) => svg`
+    <svg class="mark" x=${percent(share(period, uptime))}><line y2="100%"></line><path d="M-4 -7h8l-4 7z"></path></svg>`)}`;
+
+const labels = (texts) => texts.map((text) => html`<span>${text}</span>`);
+
 function plot(period, { series, unit }, shown) {
-  const all = series.flatMap(({ key }) => values(period, key));
-  const top = roundUp(Math.max(unit.least, ...all), unit.base);
-  const x = (uptime) => percent(share(period, uptime));
+  const most = Math.max(...series.map(({ key }) => Math.max(...values(period, key))));
+  const top = roundUp(Math.max(unit.least, most), unit.base);
   return html`
-    <div class="scale" aria-hidden="true">
-      ${all.length ? [unit.short(top), unit.short(top / 2), 0].map((label) => html`<span>${label}</span>`) : nothing}
-    </div>
+    <div class="scale" aria-hidden="true">${once(period, () => labels(most >= 0 ? [unit.short(top), unit.short(top / 2), 0] : []))}</div>
     <svg aria-hidden="true">
-      ${period.outages.map(({ from, to }) => svg`
-        <rect class="outage" x=${x(from)} width=${percent(share(period, to) - share(period, from))} height="100%"></rect>`)}
-      ${['0', '50%', '100%'].map((y) => svg`<line class="grid" x2="100%" y1=${y} y2=${y}></line>`)}
-      <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none">${series.toReversed().map((one) => line(period, one, top))}</svg>
-      ${period.elections.map((uptime) => svg`
-        <svg class="mark" x=${x(uptime)}><line y2="100%"></line><path d="M-4 -7h8l-4 7z"></path></svg>`)}
+      ${once(period, () => backdrop(period, series, top))}
       ${cursor === null ? nothing : svg`
-        <svg class="cursor" x=${x(shown.uptime_millis)}>
+        <svg class="cursor" x=${percent(share(period, shown.uptime_millis))}>
           <line y2="100%"></line>
           ${series.filter(({ key }) => shown[key] !== null).map(({ key, type }) => svg`
             <circle class=${type} cy=${percent(1 - shown[key] / top)} r="3.5"></circle>`)}
         </svg>`}
     </svg>
     <div class="times" aria-hidden="true">
-      ${[period.from, (period.from + period.to) / 2, period.to].map((uptime) => html`<span>${period.label(uptime)}</span>`)}
+      ${once(period, () => labels([period.from, (period.from + period.to) / 2, period.to].map(period.label)))}
     </div>`;
 }
 
@@ -148,20 +154,21 @@ export function chart(period, content, draw) {
   const { id, title, note, series, unit } = content;
   const index = shownIndex(period);
   const shown = period.samples[index];
+  const when = moment(period, index);
   const spoken = series.map(({ key, name }) => `${name} ${shown[key] === null ? t('none') : unit.long(shown[key])}`);
   // The focus holds the cursor, or a screen reader would read out each new sample. A finger leaves it in place, too.
   return html`
     <div class="chart" id="chart-${id}">
       <div class="head">
         <h3 id="title-${id}">${title}</h3>
-        <small class=${cursor === null ? '' : 'moment'}>${cursor === null ? note : moment(period, index)}</small>
+        <small class=${cursor === null ? '' : 'moment'}>${cursor === null ? note : when}</small>
       </div>
       <dl>${series.map(({ key, name, type }) => html`
         <div class=${type}><dt>${name}</dt><dd>${shown[key] === null ? '–' : unit.long(shown[key])}</dd></div>`)}
       </dl>
       <div class="plot" role="slider" tabindex="0" aria-labelledby="title-${id}" aria-describedby="summary-${id}"
         aria-valuemin="0" aria-valuemax=${period.samples.length - 1} aria-valuenow=${index}
-        aria-valuetext="${moment(period, index)}: ${spoken.join(t(', '))}"
+        aria-valuetext="${when}: ${spoken.join(t(', '))}"
         @pointerdown=${(event) => point(event, period, draw)}
         @pointermove=${(event) => point(event, period, draw)}
         @pointerleave=${(event) => event.pointerType === 'touch' || moveTo(null, draw)}
@@ -169,6 +176,6 @@ export function chart(period, content, draw) {
         @focus=${() => moveTo(shown.uptime_millis, draw)}
         @blur=${(event) => leave(event, draw)}
         @keydown=${(event) => step(event, period, draw)}>${plot(period, content, shown)}</div>
-      <p hidden id="summary-${id}">${summary(period, content)}</p>
+      <p hidden id="summary-${id}">${once(period, () => summary(period, content))}</p>
     </div>`;
 }

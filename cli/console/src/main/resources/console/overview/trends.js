@@ -108,6 +108,17 @@ function periodOf({ samples, time, uptime_millis: uptime }, events) {
   };
 }
 
+let drawn = { inputs: [] };
+
+/// The same object until there is something new, so that the charts keep their lines.
+function currentPeriod(known, events) {
+  const inputs = [known, events, longest];
+  if (inputs.some((input, i) => input !== drawn.inputs[i])) {
+    drawn = { inputs, period: periodOf(known, events) };
+  }
+  return drawn.period;
+}
+
 function choose(span, draw) {
   longest = span;
   draw();
@@ -129,7 +140,7 @@ const legend = (period) => html`
 /// @param events those of the elections
 export function trends(events, draw) {
   const known = lastHour.value;
-  const period = known.samples.length && ensemble().version ? periodOf(known, events) : null;
+  const period = known.samples.length && ensemble().version ? currentPeriod(known, events) : null;
   return html`
     <section class="trends" aria-labelledby="trends">
       <div class="heading">

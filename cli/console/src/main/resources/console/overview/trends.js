@@ -9,9 +9,6 @@ import { chart } from './chart.js';
 import { HOUR, lastHour } from './samples.js';
 
 const MINUTE = 60_000;
-
-/// After a start, the charts take the shortest of these that holds all samples.
-const SPANS = [1, 2, 5, 10, 20, 30, 60].map((minutes) => minutes * MINUTE);
 const RECENT = 5 * MINUTE;
 
 const compact = (value) => number(value, { notation: 'compact', maximumSignificantDigits: 3 });
@@ -23,6 +20,7 @@ const RATE = { ...COUNT, long: (value) => t('{count}/s', { count: number(value, 
 const MICROS = { base: 1000, least: 1000, short: micros, long: micros };
 const BYTES = { base: 1024, least: 1024, short: size, long: size };
 
+/// They apply to the first series of their chart, and have its colour.
 const LIMITS = new Set(['limit_bytes', 'low_disk_bytes']);
 
 let longest = HOUR;
@@ -63,7 +61,7 @@ function contents(known) {
     {
       id: 'heap', title: t('Heap'), note: t('of {size}', { size: size(heap) }), unit: BYTES,
       series: series({
-        heap_bytes: t('in use'), data_bytes: t('data'), limit_bytes: samples.some((one) => one.limit_bytes !== null) && t('limit for data'),
+        data_bytes: t('data'), limit_bytes: samples.some((one) => one.limit_bytes !== null) && t('limit for data'), heap_bytes: t('used heap'),
       }),
     },
     disk(known),
@@ -94,7 +92,8 @@ function outages(samples) {
 function periodOf({ samples, time, uptime_millis: uptime }, events) {
   const startedAt = time - uptime;
   const newest = samples.at(-1).uptime_millis;
-  const span = Math.min(longest, SPANS.find((one) => one >= newest) ?? HOUR);
+  // After a start, the samples fill the charts.
+  const span = Math.min(longest, Math.max(MINUTE, newest));
   const from = Math.max(0, newest - span);
   const shown = samples.filter((one) => one.uptime_millis >= from);
   return {

@@ -47,7 +47,7 @@ export const OVERVIEW = {
   total: '总数',
   'connections here': '本机连接',
   Heap: '堆内存',
-  'in use': '已用',
+  'used heap': '已用堆内存',
   'limit for data': '数据上限',
   Disk: '磁盘',
   free: '可用',

@@ -41,11 +41,8 @@ final class DiskUsage {
     }
 
     long freeLogBytes() {
-        try {
-            return Files.getFileStore(directories.logs()).getUsableSpace();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot get the free space of " + directories.logs(), e);
-        }
+        // `Files.getFileStore` searches the mount table, and fails in some containers.
+        return directories.logs().toFile().getUsableSpace();
     }
 
     long snapshotBytes() {

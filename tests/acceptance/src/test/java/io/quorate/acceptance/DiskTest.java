@@ -16,8 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Disks fill up while clients write. The affected server logs the error and exits, and the others continue if they
-/// are a quorum. No acknowledged write is lost.
+/// Disks fill up while clients write, and no file may be deleted. The affected server logs the error and exits, and the
+/// others continue if they are a quorum. No acknowledged write is lost.
 final class DiskTest {
     /// Far more than a server writes during a test, so a disk is only full when the test fills it.
     private static final int VOLUME_KIB = 64 * 1024;
@@ -28,7 +28,18 @@ final class DiskTest {
     @Test
     void serversWhoseDisksAreFullEndAndComeBackWithEverything() throws Exception {
         Ensemble ensemble = testbed.ensemble(
-                3, Map.of("initLimit", "12", "syncLimit", "8", "snapCount", "5000", "preAllocSize", "64"));
+                3,
+                Map.of(
+                        "initLimit",
+                        "12",
+                        "syncLimit",
+                        "8",
+                        "snapCount",
+                        "5000",
+                        "preAllocSize",
+                        "64",
+                        "purgeWhenDiskIsLow",
+                        "false"));
         var volumes = new ArrayList<Volume>();
         for (Member member : ensemble.members()) {
             Volume volume = volumeOf(member.asProcess());
@@ -79,6 +90,8 @@ final class DiskTest {
                         "200",
                         "preAllocSize",
                         "64",
+                        "purgeWhenDiskIsLow",
+                        "false",
                         "admin.enableServer",
                         "true"));
         Member victim = ensemble.member(1).asProcess();

@@ -5,6 +5,7 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
@@ -37,7 +38,18 @@ public final class StartCheck {
                 config != null && config.storage().trustEmptySnapshot());
         TtlForms forms = config == null ? TtlForms.MARKED : config.znodes().ttlForms();
         try (DataDirectory directory = DataDirectory.open(new OverlayDisk(new RealDisk()), data, log, settings)) {
-            RecoveredState<Tree> loaded = directory.load(new TreeRecovery(forms));
+            TreeRecovery loader = new TreeRecovery(forms);
+            boolean mayHeal = config != null && new Startup(config).mayHeal();
+            RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
+            if (directory.damage() != null) {
+                findings.error(
+                        data,
+                        "A server would not start on these files: " + directory.damage() + ".",
+                        "Start it while the other servers serve: it sets the files aside and gets everything from"
+                                + " them. Apache's server does so only after you move "
+                                + ConfiguredServer.VERSION_DIRECTORY + " aside.");
+                return "";
+            }
             compareDigests(data, loaded, findings);
             Tree tree = loaded.state();
             var contents = new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.memoryBytes());

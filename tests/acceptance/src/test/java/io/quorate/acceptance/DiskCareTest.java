@@ -78,4 +78,30 @@ final class DiskCareTest {
             assertThat(client.zk().exists("/a", false).getVersion()).isEqualTo(400);
         }
     }
+
+    @Test
+    void aServerMakesRoomToStartOnAFullDisk() throws Exception {
+        Ensemble ensemble = testbed.ensemble(1, Map.of("snapCount", "10"));
+        Member alone = ensemble.member(1);
+        Volume volume = Volume.mount(alone.directory().resolve("volume"), 32 * 1024);
+        assumeTrue(volume != null, "nobody may mount a file system here");
+        Path data = testbed.closing(volume).root().resolve("data");
+        alone.setDirectories(data, data);
+        ensemble.start();
+        try (StockClient client = StockClient.connect(alone)) {
+            client.create("/a");
+            Eventually.holds("there are old snapshots", () -> {
+                client.zk().setData("/a", new byte[20_000], -1);
+                return alone.data().snapshots().size() > 3;
+            });
+        }
+        alone.stop();
+        volume.fill();
+
+        ensemble.start();
+
+        try (StockClient client = StockClient.connect(alone)) {
+            assertThat(client.zk().getData("/a", false, null)).hasSize(20_000);
+        }
+    }
 }

@@ -103,7 +103,8 @@ final class FloodedServersTest {
         int lines = member.logLines().size();
         member.kill();
         member.start();
-        member.awaitServing();
+        Eventually.holds(
+                member + " serves", Duration.ofMinutes(5), () -> member.mode().isPresent());
         assertThat(member.logAfter(lines)).contains("Installed the snapshot");
     }
 

@@ -93,6 +93,7 @@ public final class RecentTxns {
         }
         byte[] encoded = txn.encoded();
         if (encoded.length > MAX_COPIED_BYTES) {
+            trimLastChunk();
             chunks.addLast(new Chunk(ByteBuffer.wrap(encoded), true));
         } else {
             chunkFor(Integer.BYTES + encoded.length).add(encoded);
@@ -103,6 +104,23 @@ public final class RecentTxns {
         while ((count > minCount && bytes > maxBytes) || (count > 1 && bytes > limitBytes)) {
             evictOldest();
         }
+    }
+
+    /// Otherwise each small txn between two large ones would keep a whole chunk, which no limit counts.
+    private void trimLastChunk() {
+        Chunk open = chunks.peekLast();
+        if (open != null && !open.single() && open.bytes().capacity() == CHUNK_BYTES) {
+            byte[] used = new byte[open.end() - open.first()];
+            open.bytes().get(open.first(), used);
+            chunks.removeLast();
+            chunks.addLast(new Chunk(ByteBuffer.wrap(used), false));
+            spare = open;
+        }
+    }
+
+    /// The size of the arrays that hold the txns.
+    long allocatedBytes() {
+        return chunks.stream().mapToLong(chunk -> chunk.bytes().capacity()).sum();
     }
 
     private Chunk chunkFor(int length) {
@@ -132,7 +150,7 @@ public final class RecentTxns {
         chunk.bytes().position(next);
         if (next == chunk.end()) {
             chunks.removeFirst();
-            spare = chunk.single() ? spare : chunk;
+            spare = chunk.single() || chunk.bytes().capacity() != CHUNK_BYTES ? spare : chunk;
         }
     }
 

@@ -30,11 +30,12 @@ final class Machines implements AutoCloseable {
         }
     }
 
-    /// A command line on one machine. The example hosts, ports and directories are replaced by the test's.
+    /// A command line on one machine. The example hosts, ports, directories and `ID` are replaced by the test's.
     Command command(Member member, String line) {
         String here = line.replace("/var/lib/quorate", member.dataDirectory().toString())
                 .replace("/etc/quorate", member.directory().toString())
-                .replace("localhost:8080", "127.0.0.1:" + member.adminPort());
+                .replace("localhost:8080", "127.0.0.1:" + member.adminPort())
+                .replace(" ID ", " " + member.id() + " ");
         for (Member other : ensemble.members()) {
             here = here.replace("zk" + other.id() + ":2181", other.address());
         }

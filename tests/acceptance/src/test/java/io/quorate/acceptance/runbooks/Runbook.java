@@ -76,6 +76,11 @@ final class Runbook {
         return printed.toString();
     }
 
+    /// Leaves out an alternative that another test types.
+    void skip() {
+        String _ = next();
+    }
+
     private String next() {
         return examples.apply(blocks.remove());
     }

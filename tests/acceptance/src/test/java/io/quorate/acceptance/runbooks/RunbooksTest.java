@@ -1,6 +1,7 @@
 package io.quorate.acceptance.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.pkitesting.X509Bundle;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.KeeperException.BadArgumentsException;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// One test for each runbook. Server 3 is the one in trouble, as on the page.
 @SuppressWarnings("NullAway.Init") // each test begins with install()
 final class RunbooksTest {
+    private static final byte[] LARGE = new byte[100_000];
+
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
@@ -91,8 +95,94 @@ final class RunbooksTest {
 
     @Test
     @Tag("long")
-    void theDiskIsFull() throws Exception {
+    void theMajorityIsLost() throws Exception {
         install(Map.of());
+        startTheOthers();
+        machines.start(third);
+        machines.awaitServing(ensemble.members());
+        TreeImage wanted = write(List.of(third), "/app", 150);
+        for (Member lost : others) {
+            lost.kill();
+            Testbed.remove(lost.dataDirectory());
+        }
+
+        var runbook = new Runbook("The majority is lost", machines);
+        assertThat(runbook.typeOn(third, "yes")).contains("znodes");
+        String _ = runbook.typeOn(third);
+        machines.awaitServing(List.of(third));
+        TreeImage alone = write(List.of(third), "/alone", 1);
+        assertThat(alone.below("/app")).isEqualTo(wanted.below("/app"));
+        assertThat(alone.at("/alone").stat().getCzxid())
+                .isGreaterThan(wanted.at("/app/149-").stat().getCzxid());
+        String _ = runbook.typeOn(others);
+        String _ = runbook.typeOn(third);
+        confirmAllServe(runbook, alone);
+
+        machines.kill(third);
+        machines.awaitServing(others);
+    }
+
+    /// Creates znodes below `/app/queue` until the leader refuses.
+    private void fillTheHeap() throws Exception {
+        try (StockClient client = StockClient.connect(ensemble)) {
+            client.create("/app");
+            client.create("/app/queue");
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 1000; i++) {
+                            client.create("/app/queue/" + i, LARGE);
+                        }
+                    })
+                    .isInstanceOf(BadArgumentsException.class);
+        }
+        Eventually.passes(
+                "the server reports it", () -> assertThat(third.page("/health")).contains("heap_full"));
+    }
+
+    private void confirmRoom(Runbook runbook) throws Exception {
+        Eventually.passes(
+                "the condition ends", () -> assertThat(third.page("/health")).doesNotContain("heap_full"));
+        assertThat(runbook.confirmOn(third)).contains("conditions").doesNotContain("heap_full");
+        try (StockClient client = StockClient.connect(ensemble)) {
+            assertThat(client.create("/app/more", LARGE)).isEqualTo("/app/more");
+        }
+    }
+
+    @Test
+    void theHeapIsFullOfWhatCanBeDeleted() throws Exception {
+        install(Map.of("admin.enableServer", "true", "memoryLimitBytes", "4000000"));
+        ensemble.start();
+        fillTheHeap();
+
+        var runbook = new Runbook("The heap is full", machines);
+        assertThat(runbook.typeOn(third)).containsPattern("\\d,\\d{3},\\d{3} +\\d+ +/app");
+        String _ = runbook.typeOn(third);
+        runbook.skip();
+        confirmRoom(runbook);
+    }
+
+    @Test
+    @Tag("long")
+    void theHeapIsTooSmall() throws Exception {
+        install(Map.of("admin.enableServer", "true"));
+        for (Member member : ensemble.members()) {
+            Files.writeString(member.directory().resolve("java.env"), "ZK_SERVER_HEAP=64\n");
+            machines.start(member);
+        }
+        machines.awaitServing(ensemble.members());
+        fillTheHeap();
+
+        var runbook = new Runbook("The heap is full", machines);
+        runbook.skip();
+        runbook.skip();
+        String _ = runbook.typeOn(ensemble.members());
+        machines.awaitServing(ensemble.members());
+        confirmRoom(runbook);
+    }
+
+    @Test
+    @Tag("long")
+    void theDiskIsFull() throws Exception {
+        install(Map.of("purgeWhenDiskIsLow", "false"));
         Volume volume = Volume.mount(third.directory().resolve("volume"), 64 * 1024);
         assumeTrue(volume != null, "nobody may mount a file system here");
         third.setDirectories(
@@ -157,6 +247,7 @@ final class RunbooksTest {
     }
 
     @Test
+    @Tag("long")
     void aScriptHasDeletedEverything() throws Exception {
         install(Map.of());
         List<Member> all = ensemble.members();

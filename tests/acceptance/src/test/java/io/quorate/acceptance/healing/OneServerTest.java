@@ -1,0 +1,170 @@
+package io.quorate.acceptance.healing;
+
+import static io.quorate.acceptance.harness.Flavor.APACHE;
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.healing.Fault.Target;
+import io.quorate.acceptance.secure.QuorumTls;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// One server of three is damaged while clients write. It gets in sync again without help, and its files are whole.
+final class OneServerTest {
+    @RegisterExtension
+    static final Testbed shared = new Testbed();
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    private static final List<Flavor> ALL_QUORATE = List.of(QUORATE, QUORATE, QUORATE);
+    private static final Map<String, String> FAST_CHECK = Map.of("fileCheckBytesPerSecond", "300000000");
+
+    private static PreparedFiles files;
+
+    @BeforeAll
+    static void prepareFiles() throws Exception {
+        files = new PreparedFiles(shared);
+    }
+
+    static Stream<Arguments> matrix() {
+        return Fault.all().stream()
+                .flatMap(fault -> Stream.of(Mode.FOLLOWER, Mode.LEADER).map(role -> Arguments.of(fault, role)));
+    }
+
+    static List<Fault> ofTheHistory() {
+        return List.of(
+                new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG),
+                new Fault(Harm.MISSING_FILE, Target.OLDER_LOG),
+                new Fault(Harm.TRUNCATION, Target.ONLY_SNAPSHOT),
+                new Fault(Harm.ZEROED_BLOCK, Target.ACCEPTED_EPOCH),
+                new Fault(Harm.MISSING_FILE, Target.ALL_LOGS),
+                Fault.EMPTY_DIRECTORY);
+    }
+
+    @Test
+    void aLeaderWithAFlippedBitInItsLogHealsAtItsStart() throws Exception {
+        aStoppedServerHealsAtItsStart(new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG), Mode.LEADER);
+    }
+
+    @Test
+    void aFollowerFindsTheDamageInItsOnlySnapshotWhileItRuns() throws Exception {
+        aRunningServerFindsTheDamage(new Fault(Harm.ZEROED_BLOCK, Target.ONLY_SNAPSHOT), Mode.FOLLOWER);
+    }
+
+    @ParameterizedTest
+    @MethodSource("matrix")
+    @Tag("long")
+    void aStoppedServerHealsAtItsStart(Fault fault, Mode role) throws Exception {
+        Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
+        Load load = testbed.closing(new Load(ensemble));
+        Member victim = inRole(ensemble, role);
+        damageAndRestart(victim, victim.data(), fault, load);
+        assertFilesAreWhole(victim, load.finish());
+    }
+
+    @ParameterizedTest
+    @MethodSource("matrix")
+    @Tag("long")
+    void aRunningServerFindsTheDamage(Fault fault, Mode role) throws Exception {
+        Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
+        Load load = testbed.closing(new Load(ensemble));
+        Member victim = inRole(ensemble, role);
+        Path file = fault.applyTo(victim.data(), victim.data());
+        Eventually.passes(victim + " repairs its files", () -> {
+            if (fault.target() == Target.HISTORY_END) {
+                // It is overwritten every second, which is not counted as a repair.
+                assertThat(file).content().matches("\\p{XDigit}{16} \\p{XDigit}{16}\n\\p{XDigit}{8}\n");
+                return;
+            }
+            assertThat(victim.metric("zk_damage_healed_count")).isPositive();
+            // An emptied directory takes several repairs.
+            assertThat(victim.data().snapshots()).isNotEmpty();
+            assertThat(victim.data().acceptedEpoch()).exists();
+        });
+        assertFilesAreWhole(victim, load.finish());
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofTheHistory")
+    @Tag("long")
+    void withADataLogDirTlsAndLargeValues(Fault fault) throws Exception {
+        Ensemble ensemble = QuorumTls.configure(files.ensemble(testbed, ALL_QUORATE, Map.of("sslQuorum", "true")));
+        Member victim = ensemble.member(1);
+        DataFiles log = PreparedFiles.separateLog(victim);
+        Load load = testbed.closing(new Load(ensemble.start()));
+        try (StockClient client = StockClient.connect(victim)) {
+            for (int i = 0; i < 8; i++) {
+                client.create("/large-" + i, new byte[1_000_000]);
+            }
+        }
+        damageAndRestart(victim, log, fault, load);
+        assertThat(load.finish().znodes()).containsKey("/large-7");
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofTheHistory")
+    @Tag("long")
+    void underALeaderThatIsZooKeeper(Fault fault) throws Exception {
+        Ensemble ensemble =
+                files.ensemble(testbed, List.of(QUORATE, APACHE, APACHE), Map.of("admin.enableServer", "true"));
+        Member victim = ensemble.member(1);
+        ensemble.allExcept(victim).forEach(Member::start);
+        ensemble.awaitServing();
+        Load load = testbed.closing(new Load(ensemble.start()));
+        damageAndRestart(victim, victim.data(), fault, load);
+        assertFilesAreWhole(victim, load.finish());
+    }
+
+    /// The set-aside files and the new small files must not disturb ZooKeeper.
+    @Test
+    @Tag("long")
+    void aHealedDirectoryOpensInZooKeeper() throws Exception {
+        Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
+        Load load = testbed.closing(new Load(ensemble));
+        Member victim = inRole(ensemble, Mode.FOLLOWER);
+        damageAndRestart(victim, victim.data(), new Fault(Harm.FLIPPED_BIT, Target.OLDER_LOG), load);
+        TreeImage image = load.finish();
+        victim.stop();
+        victim.start(APACHE);
+        ensemble.awaitServing();
+        assertThat(TreeImage.through(victim).differences(image)).isEmpty();
+    }
+
+    private static Member inRole(Ensemble ensemble, Mode role) {
+        return role == Mode.LEADER ? ensemble.leader() : ensemble.followers().getFirst();
+    }
+
+    private static void damageAndRestart(Member victim, DataFiles log, Fault fault, Load load) throws Exception {
+        victim.kill();
+        Path _ = fault.applyTo(victim.data(), log);
+        load.awaitProgress();
+        victim.start();
+        Mode _ = victim.awaitServing();
+    }
+
+    /// Loads the files with ZooKeeper's classes, which get no help from a peer.
+    private static void assertFilesAreWhole(Member victim, TreeImage image) throws Exception {
+        victim.stop();
+        Agreement.assertFilesMatch(List.of(victim), image);
+    }
+}

@@ -1,0 +1,167 @@
+package io.quorate.acceptance.healing;
+
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.Flood;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.healing.Fault.Target;
+import io.quorate.harness.Eventually;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Servers 1 and 2 have acknowledged writes that server 3 has missed. Then one copy is damaged while the other is down,
+/// or both are damaged. The servers never serve without these writes.
+final class TwoCopiesTest {
+    @RegisterExtension
+    static final Testbed shared = new Testbed();
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    /// Several rounds of an election.
+    private static final Duration A_WHILE = Duration.ofSeconds(1);
+
+    private static PreparedFiles files;
+
+    @BeforeAll
+    static void prepareFiles() throws Exception {
+        files = new PreparedFiles(shared);
+    }
+
+    @Test
+    void aServerWithAnEmptyDirectoryDoesNotElectOneThatIsBehind() throws Exception {
+        theOnlyOtherCopyIsDown(Fault.EMPTY_DIRECTORY);
+    }
+
+    @Test
+    void twoServersWithFlippedBitsStopAndKeepTheirFiles() throws Exception {
+        bothCopiesAreDamaged(new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG));
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.quorate.acceptance.healing.Fault#all")
+    @Tag("long")
+    void theOnlyOtherCopyIsDown(Fault fault) throws Exception {
+        Ensemble ensemble = newEnsemble();
+        TreeImage acknowledged = writeWithoutTheThird(ensemble);
+        Member victim = ensemble.member(2);
+        Path _ = fault.applyTo(victim.data(), victim.data());
+        Map<Path, Integer> before = checksums(victim);
+
+        victim.start();
+        ensemble.member(3).start();
+        if (serveOrSayWhyNot(ensemble, List.of(victim))) {
+            ensemble.awaitServing();
+            assertThat(Agreement.assertSameTrees(ensemble).differences(acknowledged))
+                    .isEmpty();
+        } else {
+            assertThat(checksums(victim)).containsAllEntriesOf(before);
+        }
+        assertThat(Agreement.assertSameTrees(ensemble.start()).differences(acknowledged))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.quorate.acceptance.healing.Fault#all")
+    @Tag("long")
+    void bothCopiesAreDamaged(Fault fault) throws Exception {
+        Ensemble ensemble = newEnsemble();
+        TreeImage acknowledged = writeWithoutTheThird(ensemble);
+        List<Member> victims = ensemble.allExcept(ensemble.member(3));
+        var before = new TreeMap<Path, Integer>();
+        for (Member victim : victims) {
+            Path _ = fault.applyTo(victim.data(), victim.data());
+            before.putAll(checksums(victim));
+        }
+
+        // Two empty servers that reach no other would begin a second history, so the first one must know better.
+        ensemble.member(3).start();
+        victims.getFirst().start();
+        awaitServingOrReason(ensemble, victims.subList(0, 1));
+        victims.getLast().start();
+        if (serveOrSayWhyNot(ensemble, victims)) {
+            ensemble.awaitServing();
+            assertThat(Agreement.assertSameTrees(ensemble).differences(acknowledged))
+                    .isEmpty();
+            return;
+        }
+        Eventually.passes("a server says what to type", () -> {
+            var said = new StringBuilder();
+            for (Member member : ensemble.members()) {
+                said.append(member.alive() ? member.ask("cond") : member.lastLines());
+            }
+            assertThat(said).contains("quorate recover");
+        });
+        ensemble.stop();
+        var after = new TreeMap<Path, Integer>();
+        victims.forEach(victim -> after.putAll(checksums(victim)));
+        assertThat(after).containsAllEntriesOf(before);
+    }
+
+    private Ensemble newEnsemble() {
+        return files.ensemble(testbed, List.of(QUORATE, QUORATE, QUORATE), Map.of());
+    }
+
+    /// Returns the tree with the acknowledged writes. All servers are stopped afterwards.
+    private static TreeImage writeWithoutTheThird(Ensemble ensemble) throws Exception {
+        ensemble.start().member(3).stop();
+        ensemble.awaitServing();
+        try (StockClient client = StockClient.connect(ensemble.running())) {
+            Flood.create(client.zk(), "/acknowledged", 40);
+        }
+        TreeImage image = Agreement.assertSameTrees(ensemble);
+        // After a kill, a log that has lost only its last second looks like one that is complete.
+        ensemble.stop();
+        return image;
+    }
+
+    /// Blocks until a server serves, or each victim has ended or reports that it is rejoining.
+    private static void awaitServingOrReason(Ensemble ensemble, List<Member> victims) {
+        Eventually.holds("the servers serve, or say why not", () -> {
+            boolean allKnow = true;
+            for (Member victim : victims) {
+                allKnow &= !victim.alive() || victim.ask("cond").contains("rejoining");
+            }
+            return allKnow || anyServes(ensemble);
+        });
+    }
+
+    private static boolean serveOrSayWhyNot(Ensemble ensemble, List<Member> victims) {
+        awaitServingOrReason(ensemble, victims);
+        if (anyServes(ensemble)) {
+            return true;
+        }
+        Eventually.stays("no server serves", A_WHILE, () -> !anyServes(ensemble));
+        return false;
+    }
+
+    private static boolean anyServes(Ensemble ensemble) {
+        return ensemble.members().stream().anyMatch(member -> member.mode().isPresent());
+    }
+
+    /// Of the snapshots and log files.
+    private static Map<Path, Integer> checksums(Member member) {
+        var checksums = new TreeMap<Path, Integer>();
+        Stream.concat(member.data().snapshots().stream(), member.data().logs().stream())
+                .forEach(file -> checksums.put(file, Arrays.hashCode(DataFiles.content(file))));
+        return checksums;
+    }
+}

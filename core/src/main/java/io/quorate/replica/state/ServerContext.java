@@ -63,11 +63,12 @@ public final class ServerContext {
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         members = new Members(settings, recovered, membership, outbox);
         memory = new TreeMemory(settings, history, membership, members, clock);
-        standing = new Standing(settings, recovered, history, membership, members, election, clock, outbox);
+        localSessions = new LocalSessions(settings.tickMillis());
+        standing =
+                new Standing(settings, recovered, history, membership, members, localSessions, election, clock, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
-        localSessions = new LocalSessions(settings.tickMillis());
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();

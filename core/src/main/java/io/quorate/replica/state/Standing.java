@@ -9,9 +9,11 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Rejoining;
 import io.quorate.replica.Settings;
+import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Whether this server may vote. It loses that right with its data, and regains it with a leader's history. The
 /// argument is in `docs/decisions/healing.md`.
@@ -29,15 +31,20 @@ public final class Standing {
     private final History history;
     private final Membership membership;
     private final Members members;
+    private final LocalSessions localSessions;
     private final Lineage lineage;
     private final Election election;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final boolean declaredNew;
+    private final boolean usesObserverMasters;
     private Rejoin reason;
     private Right right;
     private PeerReport report = PeerReport.NONE;
     private boolean hasNews;
+
+    /// The configurations for which this server has last listed itself as a former member, if it votes in them.
+    private @Nullable Configurations enrolledIn;
 
     Standing(
             Settings settings,
@@ -45,6 +52,7 @@ public final class Standing {
             History history,
             Membership membership,
             Members members,
+            LocalSessions localSessions,
             Election election,
             ReplicaClock clock,
             Outbox outbox) {
@@ -52,6 +60,8 @@ public final class Standing {
         this.history = history;
         this.membership = membership;
         this.members = members;
+        this.localSessions = localSessions;
+        usesObserverMasters = settings.membership().observers().masters();
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
@@ -81,7 +91,7 @@ public final class Standing {
     public boolean onNotification(ServerId from, ElectionNotification notification, boolean isBroadcasting) {
         if (membership.configurations().member(from) != null) {
             lineage.onNotification(from, notification);
-            if (isBroadcasting && from.equals(election.leader())) {
+            if (isBroadcasting && from.equals(election.leader()) && knowsItsLeader()) {
                 lineage.adoptBirthOf(from);
             }
             if (reason == Rejoin.NONE && !declaredNew && lineage.mustYieldTo(notification)) {
@@ -159,6 +169,8 @@ public final class Standing {
 
     private void begin(Rejoin why, String cause) {
         reason = why;
+        // Their clients have seen the abandoned history.
+        localSessions.clear();
         outbox.emit(new Effect.SaveRejoin(why));
         outbox.warn(cause + ". It serves no clients and cannot lead until it has a leader's history");
     }
@@ -196,18 +208,35 @@ public final class Standing {
             reason = Rejoin.NONE;
             outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
         }
-        if (membership.configurations().voterIds().size() > 1) {
-            members.addFormer(self);
-        }
+        enroll();
         ServerId leader = election.leader();
-        if (leader != null) {
+        if (leader != null && knowsItsLeader()) {
             lineage.adoptBirthOf(leader);
         }
         publish();
     }
 
+    /// An observer master may follow another leader than the one that its observer found in the election.
+    private boolean knowsItsLeader() {
+        return !(usesObserverMasters && membership.isObserver());
+    }
+
+    private void enroll() {
+        enrolledIn = membership.configurations();
+        if (enrolledIn.voterIds().size() > 1) {
+            members.addFormer(self);
+        }
+    }
+
     /// Sends a changed report to the other voters. Without an election they would not get it.
+    @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change
     public void announceNews() {
+        if (enrolledIn != membership.configurations()) {
+            // A reconfiguration can make this server a voter, or one of several, without a new synchronization.
+            enroll();
+            publish();
+            hasNews |= !report.formerMembers().isEmpty();
+        }
         if (hasNews) {
             hasNews = false;
             election.announceState();

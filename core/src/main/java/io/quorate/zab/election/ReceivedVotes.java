@@ -58,6 +58,10 @@ final class ReceivedVotes {
 
     /// Whether a quorum agrees with `received`.
     boolean isQuorumFor(ReceivedVote received) {
+        if (received.vote().leader().equals(Eligibility.NO_CANDIDATE)) {
+            // A server that supports a recovery may be a quorum alone, by its weight or its outdated configuration.
+            return false;
+        }
         List<ServerId> supporters = supporters(received);
         return configurations.isQuorum(supporters)
                 || (isChangeAbandoned() && configurations.current().isQuorum(supporters));

@@ -63,6 +63,7 @@ public final class DataDirectory implements Closeable {
     private volatile @Nullable Damage damage;
 
     private boolean declaredNew;
+    private boolean mayHeal;
 
     /// @param firstSnapshot writes the empty state, from which a leader's DIFF starts
     private record Damage(String problem, TxnLog.Precondition firstSnapshot) {}
@@ -148,6 +149,9 @@ public final class DataDirectory implements Closeable {
             historyEnd.clear();
         }
         RecoveredState<T> loaded = recovery.load(initialized, historyEnd.read());
+        if (mayHeal && !initialized && rejoinMarker() == RejoinMarker.NONE) {
+            epochs.checkCurrentIsKnown(loaded.lastLogged());
+        }
         epochs.load(loaded.lastLogged());
         if (initialized && loaded.lastLogged().equals(Zxid.ZERO)) {
             rejoinFiles.saveMarker(RejoinMarker.NONE);
@@ -173,6 +177,7 @@ public final class DataDirectory implements Closeable {
     ///
     /// @throws StorageFailure if the files cannot be used for another reason than damage
     public <T extends SnapshotSource> RecoveredState<T> loadToleratingDamage(TreeLoader<T> loader) {
+        mayHeal = true;
         if (settings.forceSync()) {
             historyEnd.enable();
         }

@@ -113,6 +113,16 @@ public final class EpochFiles {
         current = foundCurrent;
     }
 
+    /// Without `currentEpoch`, {@link #load} assumes the epoch of the last txn, as ZooKeeper does. If a later epoch was
+    /// accepted, that may be too low, and an older history could win an election against this one.
+    ///
+    /// @throws StorageFailure in that case
+    void checkCurrentIsKnown(Zxid lastLogged) throws IOException {
+        if (currentFile.read().isEmpty() && acceptedFile.read().orElse(0) > Math.max(0, lastLogged.epoch())) {
+            throw new StorageFailure(Kind.UNUSABLE_DATA, currentFile + " is missing");
+        }
+    }
+
     /// For a damaged directory: adopts the accepted epoch if it is readable, and no history. Writes nothing.
     void loadWithoutHistory() throws IOException {
         accepted = readableAccepted().orElse(0);

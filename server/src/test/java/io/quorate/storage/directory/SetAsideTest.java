@@ -166,6 +166,13 @@ class SetAsideTest {
     }
 
     @Test
+    void aMissingCurrentEpochIsDamageIfTheHistoryDoesNotDetermineIt() throws IOException {
+        disk.delete(DATA.resolve(EpochFiles.CURRENT));
+
+        assertThat(start().rejoin()).isEqualTo(Rejoin.DAMAGED);
+    }
+
+    @Test
     void aLeaderMayShortenTheHistory() {
         run(new Effect.TruncateLog(Zxid.of(1, 5)));
         assertThat(start().rejoin()).isEqualTo(Rejoin.NONE);

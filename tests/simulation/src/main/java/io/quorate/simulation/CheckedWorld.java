@@ -4,11 +4,17 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.NewSessions;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.HeldClientsChecker;
+import io.quorate.simulation.checker.MemoryChecker;
+import io.quorate.simulation.checker.RecoveredHistoryChecker;
+import io.quorate.simulation.checker.RejoinChecker;
+import io.quorate.simulation.checker.RosterTracker;
 import io.quorate.simulation.checker.SessionEndCounter;
 import io.quorate.simulation.checker.SilenceChecker;
 import io.quorate.simulation.checker.StateChecker;
@@ -17,13 +23,16 @@ import io.quorate.simulation.client.ClientEnvironment;
 import io.quorate.simulation.client.Clients;
 import io.quorate.simulation.history.HistoryChecker;
 import io.quorate.simulation.history.Recorder;
+import io.quorate.simulation.history.SessionFilter;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.reference.State;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.CompositeListener;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.FaultInjector;
 import io.quorate.simulation.world.Fingerprint;
 import io.quorate.simulation.world.Machine;
+import io.quorate.simulation.world.MajorityRecovery;
 import io.quorate.simulation.world.RandomStreams;
 import io.quorate.simulation.world.Trace;
 import io.quorate.simulation.world.World;
@@ -36,6 +45,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A simulated world with all checkers attached. A checker throws at the first step that violates an invariant.
 public final class CheckedWorld {
@@ -47,6 +59,9 @@ public final class CheckedWorld {
 
     private static final int RECOVERY_INIT_LIMITS = 10;
 
+    /// With twice `initLimit`, the time in which servers start and find that too many of them are damaged.
+    private static final long GIVE_UP_MILLIS = 10_000;
+
     /// A lagging server needs one snapshot transfer, or two if the leader changes meanwhile. Data that was
     /// already in flight takes as long again.
     private static final int RECOVERY_TRANSFERS = 4;
@@ -56,13 +71,21 @@ public final class CheckedWorld {
 
     private final EnsembleSettings setting;
     private final Fingerprint fingerprint = new Fingerprint();
+    private final RosterTracker rosters = new RosterTracker();
     private final Trace trace;
     private final CompositeListener listeners = new CompositeListener();
     private final World world;
     private final FaultInjector faults;
     private final ZabChecker zabChecker;
-    private final HistoryChecker historyChecker;
+    private final Reference reference;
+    private HistoryChecker historyChecker;
+    private Recorder recorder;
+
+    /// The state that a zxid of the current history stands for; null if there is no such txn.
+    private Function<Zxid, @Nullable State> proposedStates;
+
     private long transfersMillis;
+    private long repliesBeforeRecovery;
 
     public CheckedWorld(EnsembleSettings setting, RandomStreams randomStreams) {
         this.setting = setting;
@@ -71,40 +94,57 @@ public final class CheckedWorld {
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         // The trace and the fingerprint come first, so that they record a step before a checker throws.
-        listeners.add(trace, fingerprint);
+        listeners.add(trace, fingerprint, rosters);
         zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
         if (setting.others().areFaulty()) {
             listeners.add(new FaultyPeersChecker(world.counters()));
         } else {
             listeners.add(
                     new HandOverChecker(zabChecker, world.counters()),
+                    new RejoinChecker(zabChecker, setting, world.counters()),
                     new SilenceChecker(zabChecker, setting, world.counters()),
                     zabChecker);
         }
         listeners.add(new SessionEndCounter(world.counters()));
-        Reference reference = reference(world.config(), setting);
+        reference = reference(world.config(), setting);
         if (reference.hasLocalSessions()) {
             zabChecker.expectLocalSessions();
         }
         StateChecker states = new StateChecker(
                 reference,
                 randomStreams.stream("states"),
-                server -> world.machine(server.id()).reload(),
+                server -> world.machine(server.id()).reloadUnlessDamaged(),
                 setting.tickMillis());
         HeldClientsChecker heldClients = new HeldClientsChecker(setting, world.counters());
         if (!setting.others().areFaulty()) {
             listeners.add(states, heldClients);
         }
         historyChecker = HistoryChecker.live(reference, setting.linearizableReads(), states::at);
+        // With a faulty leader, replies to clients may be wrong, so they are not checked.
+        recorder = setting.others().areFaulty() ? _ -> {} : historyChecker;
+        proposedStates = states::at;
         if (!setting.others().isEmpty() && setting.failover().holdsClients()) {
             historyChecker.expectLateCopies();
         }
         zabChecker.onCompleted(reference::configured);
+        Consumer<LoggedTxn> memory = checkMemory(reference, Tree.initial());
         zabChecker.onCommit(txn -> {
             states.commit(txn);
+            memory.accept(txn);
             historyChecker.committed(txn.header(), txn.txn());
             heldClients.commit(txn);
         });
+    }
+
+    /// @return receives each committed txn
+    private Consumer<LoggedTxn> checkMemory(Reference states, Tree start) {
+        if (setting.guards().memoryLimitBytes() == 0 || setting.others().areFaulty()) {
+            return _ -> {};
+        }
+        MemoryChecker memory = new MemoryChecker(start, world.counters());
+        states.expectRefusals(memory);
+        listeners.addFirst(memory);
+        return memory::commit;
     }
 
     /// A standalone server has an empty `/zookeeper/config`.
@@ -142,27 +182,60 @@ public final class CheckedWorld {
 
     /// How many replies to clients have been checked.
     public long checkedReplies() {
-        return historyChecker.replies();
+        return repliesBeforeRecovery + historyChecker.replies();
     }
 
     /// The environment for clients whose requests and replies are checked.
     public ClientEnvironment environment() {
         List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
-        // With a faulty leader, replies to clients may be wrong, so they are not checked.
-        Recorder recorder = setting.others().areFaulty() ? _ -> {} : historyChecker;
         return new ClientEnvironment(
                 world,
                 world.scheduler(),
                 servers,
                 setting.tickMillis(),
                 setting.extensions(),
-                recorder,
+                entry -> recorder.record(entry),
                 world.counters(),
                 setting.bytesPerSecond() == 0 ? 0 : LARGE_BYTES,
                 setting.others().isEmpty() ? 0 : setting.others().maxDepth());
     }
 
-    /// Ends a run: stops all faults and waits until the ensemble has recovered by itself.
+    /// Runs `quorate recover` on the best survivor, which stays stopped. From then on, the new history is checked.
+    ///
+    /// @param replaced those of the `lost` servers that get an empty disk
+    /// @param alone whether the survivor becomes a quorum alone, if the membership can change
+    /// @return null if there is no survivor
+    public @Nullable ServerId recoverMajority(List<Integer> lost, List<Integer> replaced, boolean alone) {
+        MajorityRecovery recovery = new MajorityRecovery(world);
+        MajorityRecovery.Outcome outcome =
+                recovery.run(lost.stream().map(this::machine).toList(), alone);
+        if (outcome == null) {
+            return null;
+        }
+        Reference next = reference.startingWith(outcome.after());
+        RecoveredHistoryChecker checker = new RecoveredHistoryChecker(next, world.counters());
+        State before = proposedStates.apply(outcome.before().zxid());
+        if (before != null) {
+            checker.checkStart(before);
+        }
+        repliesBeforeRecovery += historyChecker.replies();
+        HistoryChecker history = HistoryChecker.live(next, setting.linearizableReads(), checker::at);
+        historyChecker = history;
+        recorder = new SessionFilter(history, checker::isNew);
+        proposedStates = checker::at;
+        listeners.clear();
+        listeners.add(trace, fingerprint, rosters, checker);
+        checker.onCommit(checkMemory(next, outcome.after()).andThen(txn -> history.committed(txn.header(), txn.txn())));
+        replaced.forEach(server -> recovery.replace(machine(server)));
+        return outcome.survivor().id();
+    }
+
+    private Machine machine(int server) {
+        return world.machine(new ServerId(server));
+    }
+
+    /// Ends a run: stops all faults and waits until the ensemble has recovered by itself. Only if the servers with
+    /// data are no quorum, an operator recovers it, provided that any history is left.
     ///
     /// @param clients send final requests after the recovery
     /// @throws InvariantViolation if the ensemble does not recover, or a final check fails
@@ -171,6 +244,14 @@ public final class CheckedWorld {
         faults.endAllFaults();
         clients.reconnectQuickly();
         transfersMillis = transfersMillis();
+        long giveUpMillis = GIVE_UP_MILLIS + 2L * setting.initLimitTicks() * setting.tickMillis();
+        if (!convergesWithin(giveUpMillis, clients) && faults.data().isMajorityLost()) {
+            world.counters().count("majority lost");
+            faults.data().checkDamagedServersGaveUp();
+            if (recoverMajority(List.of(), List.of(), false) == null) {
+                return;
+            }
+        }
         recover(clients);
         clients.syncAll();
         recover(clients);
@@ -205,19 +286,27 @@ public final class CheckedWorld {
         long timeoutMillis = RECOVERY_TIMEOUT_MILLIS
                 + transfersMillis
                 + (long) RECOVERY_INIT_LIMITS * setting.initLimitTicks() * setting.tickMillis();
-        long until = world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        if (!convergesWithin(timeoutMillis, clients)) {
+            throw new InvariantViolation(
+                    "I-LIVENESS",
+                    "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s, %s",
+                    timeoutMillis,
+                    world.machines().stream().map(CheckedWorld::describe).toList(),
+                    rosters,
+                    clients);
+        }
+    }
+
+    private boolean convergesWithin(long millis, Clients clients) {
+        long until = world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (!hasConverged() || !clients.areIdle()) {
             if (world.scheduler().nowNanos() > until) {
-                throw new InvariantViolation(
-                        "I-LIVENESS",
-                        "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s",
-                        timeoutMillis,
-                        world.machines().stream().map(CheckedWorld::describe).toList(),
-                        clients);
+                return false;
             }
             world.runUntil(world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(setting.tickMillis()));
             faults.replaceDisks();
         }
+        return true;
     }
 
     /// Whether all members serve under one leader and have the same last zxid.
@@ -251,6 +340,8 @@ public final class CheckedWorld {
         }
         // Observers may be synced with a follower, even with a follower that is no longer a member.
         return lastZxids.size() == 1
+                && (!setting.guards().healsFromPeers() || rosters.areComplete(config))
+                && lastZxids.iterator().next().epoch() >= world.recoveredEpoch()
                 && leaders.size() == 1
                 && syncedLearners >= config.members().size() - 1;
     }
@@ -265,6 +356,7 @@ public final class CheckedWorld {
                     + (machine.refusal() == null ? "" : ": " + machine.refusal().getMessage());
         }
         Status status = machine.status();
-        return "%s %s %s at %s".formatted(machine.id(), status.state(), status.phase(), status.zxid());
+        return "%s %s %s at %s".formatted(machine.id(), status.state(), status.phase(), status.zxid())
+                + (status.rejoining().reason() == Rejoin.NONE ? "" : ", " + status.rejoining());
     }
 }

@@ -75,6 +75,12 @@ public final class SimulateMain implements Callable<Integer> {
             description = "Use large znodes and a slow network, so that snapshots take longer than initLimit.")
     private boolean narrow;
 
+    @Option(
+            names = "--disasters",
+            description =
+                    "Let servers lose data and rejoin or recover in every storm. Default: in a quarter of the storms.")
+    private boolean disasters;
+
     @Option(names = "--txns", paramLabel = "N", description = "Run until N txns are committed. Overrides --seeds.")
     private @Nullable Long txns;
 
@@ -147,7 +153,7 @@ public final class SimulateMain implements Callable<Integer> {
 
     private StormOptions options() {
         try {
-            return new StormOptions(zookeepers, faulty, operators, busy, narrow);
+            return new StormOptions(zookeepers, faulty, operators, busy, narrow, disasters);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }

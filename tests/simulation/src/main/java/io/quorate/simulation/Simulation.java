@@ -1,12 +1,15 @@
 package io.quorate.simulation;
 
+import io.quorate.model.ServerId;
 import io.quorate.simulation.client.Clients;
 import io.quorate.simulation.client.Operator;
 import io.quorate.simulation.client.ReadOnlyClient;
 import io.quorate.simulation.client.ReconfigRequests;
 import io.quorate.simulation.plan.Action;
+import io.quorate.simulation.plan.ActionType;
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.world.CrashPoint;
+import io.quorate.simulation.world.Damage;
 import io.quorate.simulation.world.FaultInjector;
 import io.quorate.simulation.world.RandomStreams;
 import io.quorate.simulation.world.World;
@@ -122,9 +125,13 @@ public final class Simulation {
             case FAIL_DISK -> faults.failDisk(first, action.number(1));
             case FILL_DISK -> faults.fillDisk(first, action.argument(1));
             case REPAIR_DISK -> faults.repairDisk(first);
-            case FLIP -> faults.flipBit(first);
-            case WIPE -> faults.wipe(first);
-            case REPLACE_DISK -> faults.replaceDisk(first);
+            case FLIP -> faults.data().flipBit(first);
+            case WIPE -> faults.data().wipe(first);
+            case EMPTY -> faults.data().wipeUnannounced(first);
+            case DAMAGE -> faults.data().damage(first, Damage.of(action.number(1)));
+            case DAMAGE_ANY -> faults.data().damageAny(first, Damage.of(action.number(1)));
+            case RECOVER -> recover(action);
+            case REPLACE_DISK -> faults.data().replaceDisk(first);
             case INSTALL -> faults.install(first);
             case ADD_OBSERVER -> changes.addObserver(first);
             case ADD_VOTER -> changes.addVoter(first);
@@ -136,11 +143,32 @@ public final class Simulation {
                 changes.members(
                         first,
                         action.arguments().stream().skip(1).map(Long::intValue).toList());
+            case MEMORY_LIMIT -> faults.setMemoryLimit(first, action.argument(1));
+            case GROW -> clients.grow(first, action.argument(1));
             case PURGE -> faults.purge(first, action.number(1));
             case PIPELINE -> clients.pipeline(first, action.argument(1));
             case ABANDON -> clients.abandon(first, action.argument(1));
             case SYNC -> clients.sync(first);
             case OPERATE -> clients.operate(first, action.argument(1));
+        }
+    }
+
+    private void recover(Action action) {
+        List<Integer> lost = new ArrayList<>();
+        List<Integer> replaced = new ArrayList<>();
+        for (int i = 2; i < action.arguments().size(); i++) {
+            int server = action.number(i) % ActionType.REPLACED;
+            lost.add(server);
+            if (server != action.number(i)) {
+                replaced.add(server);
+            }
+        }
+        ServerId survivor = checked.recoverMajority(lost, replaced, action.number(1) == 1);
+        if (survivor != null) {
+            world.scheduler()
+                    .after(
+                            TimeUnit.MILLISECONDS.toNanos(action.argument(0)),
+                            () -> faults.start((int) survivor.value()));
         }
     }
 }

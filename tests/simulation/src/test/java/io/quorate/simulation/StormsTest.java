@@ -52,6 +52,14 @@ class StormsTest {
             "recovery of the durable history",
             "recovery including pending writes",
             "recovery after damage",
+            "rejoin: files set aside",
+            "rejoin: recognized as a former member",
+            "rejoin: stopped after its admission",
+            "rejoin: given up without a quorum",
+            "rejoin: completed",
+            "recovery: server joined",
+            "recovery: txn committed",
+            "memory: write refused",
             "proposal dropped",
             "half-open connection",
             "start refused",
@@ -82,6 +90,8 @@ class StormsTest {
     /// Situations that need thousands of storms.
     private static final List<String> SELDOM = List.of(
             "synchronization TRUNC+DIFF",
+            "recovery: leader of an abandoned history",
+            "memory: write from a reserve",
             pending(Effect.TakeSnapshot.class),
             pending(Effect.InstallSnapshot.class),
             pending(Effect.TruncateLog.class));
@@ -135,11 +145,17 @@ class StormsTest {
     void stormsPassWithReconfigurationsUnderLoad() throws InterruptedException {
         RunStatistics statistics = new RunStatistics();
         StormRunner.until(7_000 * TIMES, 1, List.of(3, 4, 5))
-                .with(new StormOptions(0, false, true, 3, false))
+                .with(new StormOptions(0, false, true, 3, false, false))
                 .run(THREADS, statistics, () -> {});
         assertNothingFailed(statistics);
         assertThat(statistics.count(Simulation.COMMITTED_TXNS)).isGreaterThanOrEqualTo(7_000 * TIMES);
         assertThat(statistics.count("operation: reconfig ok")).isPositive();
+    }
+
+    @Test
+    @Tag("long")
+    void stormsPassWithDisasters() throws InterruptedException {
+        run(StormOptions.DEFAULT.withDisasters(), 1_000);
     }
 
     @Test

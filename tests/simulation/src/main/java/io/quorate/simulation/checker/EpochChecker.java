@@ -24,6 +24,10 @@ final class EpochChecker {
         return established.size();
     }
 
+    boolean isEstablished(long epoch) {
+        return established.containsKey(epoch);
+    }
+
     // ---- leader
 
     /// Called when LEADERINFO is sent.

@@ -42,10 +42,11 @@ final class RecoveryChecker {
     }
 
     /// After disk damage, a server may refuse to start or start without voting. If it votes, it must still have
-    /// its history.
+    /// its history, unless only the others can know of the loss.
     private void checkAfterDamage(TrackedServer server, TxnHistory found, Recovered recovered) {
         DiskChecker undamaged = server.disk().undamaged();
         if (recovered.mayVote()
+                && !server.looksNew()
                 && !undamaged.mayRecoverAfterDamage(found, recovered.acceptedEpoch(), recovered.currentEpoch())) {
             throw new InvariantViolation(
                     "I-DURABLE",

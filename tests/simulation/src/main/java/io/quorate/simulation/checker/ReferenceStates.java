@@ -31,6 +31,7 @@ final class ReferenceStates implements SimulationListener {
     private record Proposed(LoggedTxn txn, Zxid after) {}
 
     private final Reference reference;
+    private final Zxid first;
     private final List<LoggedTxn> committed = new ArrayList<>();
     // These two are never iterated, so hash order cannot affect a run.
     private final Map<Zxid, Proposed> proposed = new HashMap<>();
@@ -39,6 +40,7 @@ final class ReferenceStates implements SimulationListener {
 
     ReferenceStates(Reference reference) {
         this.reference = reference;
+        first = reference.last();
     }
 
     // ---- updates
@@ -58,6 +60,8 @@ final class ReferenceStates implements SimulationListener {
                 Zxid before = ends.put(server.id(), txn.zxid());
                 proposed(txn, before == null ? Zxid.ZERO : before);
             } else if (effect instanceof Effect.InstallSnapshot(var tree)) {
+                ends.put(server.id(), tree.zxid());
+            } else if (effect instanceof Effect.ReplaceState(var tree)) {
                 ends.put(server.id(), tree.zxid());
             }
         }
@@ -117,12 +121,10 @@ final class ReferenceStates implements SimulationListener {
         return low;
     }
 
-    /// Whether `zxid` is committed. Zero, the initial state, counts as committed.
+    /// Whether `zxid` is committed. The initial state counts as committed.
     boolean isCommitted(Zxid zxid) {
         int count = countUpTo(zxid);
-        return count == 0
-                ? zxid.equals(Zxid.ZERO)
-                : committed.get(count - 1).zxid().equals(zxid);
+        return count == 0 ? zxid.equals(first) : committed.get(count - 1).zxid().equals(zxid);
     }
 
     /// The txn, if it was ever proposed.
@@ -134,6 +136,21 @@ final class ReferenceStates implements SimulationListener {
         }
         Proposed known = proposed.get(zxid);
         return known == null ? null : known.txn();
+    }
+
+    /// The proposals that lead from the last committed txn to `zxid`; null if that is no part of their history.
+    @Nullable
+    List<LoggedTxn> proposedUpTo(Zxid zxid) {
+        List<LoggedTxn> txns = new ArrayList<>();
+        for (Zxid at = zxid; !at.equals(last()); ) {
+            Proposed known = proposed.get(at);
+            if (known == null) {
+                return null;
+            }
+            txns.add(known.txn());
+            at = known.after();
+        }
+        return txns.reversed();
     }
 
     State committedAt(Zxid zxid) {

@@ -16,6 +16,7 @@ final class TrackedServer {
     private final ConfigFileChecker configFiles;
 
     private boolean appliesAhead;
+    private boolean looksNew;
     private String downReason = "it was never started";
     private @Nullable TxnHistory lost;
 
@@ -63,6 +64,15 @@ final class TrackedServer {
 
     boolean appliesAhead() {
         return appliesAhead;
+    }
+
+    void setLooksNew(boolean does) {
+        looksNew = does;
+    }
+
+    /// Whether the server cannot know by itself that its disk was wiped.
+    boolean looksNew() {
+        return looksNew;
     }
 
     String downReason() {

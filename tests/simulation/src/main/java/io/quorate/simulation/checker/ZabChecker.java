@@ -15,6 +15,7 @@ import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -99,6 +100,7 @@ public final class ZabChecker implements SimulationListener {
     @Override
     public void started(ServerView server, Recovered recovered) {
         server(server.id()).appliesAhead(server.isForeign());
+        server(server.id()).setLooksNew(server.looksNew());
         started(server.id(), recovered);
         TrackedServer tracked = server(server.id());
         Configurations found = server.configurations();
@@ -398,6 +400,18 @@ public final class ZabChecker implements SimulationListener {
                     server.applied(),
                     message);
         }
+    }
+
+    boolean isEstablished(long epoch) {
+        return epochs.isEstablished(epoch);
+    }
+
+    boolean isVoter(ServerId id) {
+        return chain.active().isVoter(id);
+    }
+
+    Collection<TrackedServer> servers() {
+        return servers.values();
     }
 
     MessageChecker messages() {

@@ -54,6 +54,11 @@ public final class Clients {
         clients.get(client - 1).pipeline(choice);
     }
 
+    /// Makes one client send a write that is likely to grow the tree, if it is connected.
+    public void grow(int client, long choice) {
+        clients.get(client - 1).grow(choice);
+    }
+
     /// Makes one client leave its server unnoticed, with writes delayed on the way, and resume its session.
     public void abandon(int client, long choice) {
         clients.get(client - 1).abandon(choice);

@@ -72,7 +72,7 @@ public final class Operator {
 
         @Override
         public void onHandshake(RecordedConnection line, ServerMessage.Handshake handshake) {
-            if (!operatorView.allMembersHaveHistory()) {
+            if (!operatorView.mayReconfigure()) {
                 line.close();
                 onConnectionLost(line);
                 return;

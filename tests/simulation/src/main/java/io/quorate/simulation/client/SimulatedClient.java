@@ -242,6 +242,14 @@ final class SimulatedClient implements RecordedConnection.Listener {
         }
     }
 
+    /// Sends a write that is likely to grow the tree, if the client is connected.
+    void grow(long choice) {
+        RecordedConnection current = line;
+        if (current != null && current.isOpen() && current.outstanding() <= MAX_OUTSTANDING) {
+            send(current, GrowthRequests.next(new SplittableRandom(choice)));
+        }
+    }
+
     /// Leaves a connection while the network delays its last writes and its end, and resumes the session at once.
     void abandon(long choice) {
         RecordedConnection current = line;

@@ -37,7 +37,12 @@ final class CommittedTxns {
     }
 
     private final List<Commit> commits = new ArrayList<>();
-    private Zxid last = Zxid.ZERO;
+    private Zxid last;
+
+    /// @param first the zxid of the initial state
+    CommittedTxns(Zxid first) {
+        last = first;
+    }
 
     void add(Commit commit) {
         if (!commit.zxid().isAfter(last)) {

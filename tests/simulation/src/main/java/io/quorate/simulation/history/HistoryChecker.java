@@ -41,7 +41,7 @@ public final class HistoryChecker implements Recorder {
     private final boolean live;
     private final boolean linearizableReads;
     private final Function<Zxid, @Nullable State> states;
-    private final CommittedTxns commits = new CommittedTxns();
+    private final CommittedTxns commits;
 
     // Never iterated, so hash order cannot affect a run.
     private final Map<Long, CheckedConnection> connections = new HashMap<>();
@@ -62,6 +62,7 @@ public final class HistoryChecker implements Recorder {
     private HistoryChecker(
             Reference reference, boolean live, boolean linearizableReads, Function<Zxid, @Nullable State> states) {
         this.reference = reference;
+        commits = new CommittedTxns(reference.last());
         this.live = live;
         this.linearizableReads = linearizableReads;
         this.states = states;

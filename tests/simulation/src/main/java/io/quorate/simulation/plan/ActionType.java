@@ -42,6 +42,15 @@ public enum ActionType {
     REPAIR_DISK("repair-disk", "server"),
     FLIP("flip", "server"),
     WIPE("wipe", "server"),
+    /// Like `wipe`, but without `db.autocreate=false`.
+    EMPTY("empty", "server"),
+    /// `kind` is the number of a {@link io.quorate.simulation.world.Damage}. A running server gets a flipped bit.
+    DAMAGE("damage", "server kind"),
+    /// Like `damage`, even if the intact disks are no quorum then.
+    DAMAGE_ANY("damage-any", "server kind"),
+    /// Recovers from the best survivor, and starts it after `millis`; as a quorum alone if `alone` is 1. The listed
+    /// servers are lost. Add {@link #REPLACED} to the id of one that gets an empty disk.
+    RECOVER("recover", "millis alone server..."),
     /// Applies only if the server has refused to start from its disk.
     REPLACE_DISK("replace-disk", "server"),
     /// Installs and starts a server on a spare machine.
@@ -56,14 +65,20 @@ public enum ActionType {
     /// Replaces the member list. Add 100 to the id of an observer. `groups` is the number of voting groups, or
     /// 0 for a simple majority.
     MEMBERS("members", "groups server..."),
+    /// Sets the memory limit for the next start of the server; 0 for none.
+    MEMORY_LIMIT("memory-limit", "server bytes"),
     PURGE("purge", "server snapshots"),
     OPERATE("operate", "client choice"),
     /// The client sends several requests without waiting.
     PIPELINE("pipeline", "client choice"),
     /// The client leaves its server unnoticed, with writes delayed on the way, and resumes its session.
     ABANDON("abandon", "client choice"),
+    /// The client sends a write that is likely to grow the tree.
+    GROW("grow", "client choice"),
     /// The client sends a sync and a read.
     SYNC("sync", "client");
+
+    public static final int REPLACED = 100;
 
     private final String keyword;
     private final String arguments;
@@ -81,7 +96,7 @@ public enum ActionType {
     /// Whether the action accepts this number of arguments.
     boolean takes(int count) {
         int named = arguments.isEmpty() ? 0 : arguments.split(" ").length;
-        return arguments.endsWith("...") ? count >= named : count == named;
+        return arguments.endsWith("...") ? count >= named - (this == RECOVER ? 1 : 0) : count == named;
     }
 
     String usage() {

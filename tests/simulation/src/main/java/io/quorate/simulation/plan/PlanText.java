@@ -2,6 +2,7 @@ package io.quorate.simulation.plan;
 
 import io.quorate.replica.EpochLimits;
 import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.simulation.world.EnsembleSettings;
@@ -66,6 +67,8 @@ public final class PlanText {
         settings.put("bytesPerSecond", setting.bytesPerSecond());
         settings.put("maxHoldMillis", (long) setting.failover().maxHoldMillis());
         settings.put("leaderTimeoutMillis", (long) setting.failover().leaderTimeoutMillis());
+        settings.put("healsFromPeers", setting.guards().healsFromPeers() ? 1L : 0);
+        settings.put("memoryLimitBytes", setting.guards().memoryLimitBytes());
         settings.put("proxies", setting.proxies() ? 1L : 0);
         settings.put("snapshotsOnly", setting.snapshotsOnly() ? 1L : 0);
         return settings;
@@ -123,6 +126,7 @@ public final class PlanText {
         settings.bytesPerSecond = take(keys, "bytesPerSecond");
         settings.failover =
                 new FailoverSettings((int) take(keys, "maxHoldMillis"), (int) take(keys, "leaderTimeoutMillis"));
+        settings.guards = new GuardSettings(take(keys, "healsFromPeers") != 0, take(keys, "memoryLimitBytes"));
         settings.proxies = take(keys, "proxies") != 0;
         settings.snapshotsOnly = take(keys, "snapshotsOnly") != 0;
         Plan plan = new Plan(

@@ -2,6 +2,7 @@ package io.quorate.simulation.plan;
 
 import io.quorate.replica.EpochLimits;
 import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
@@ -83,6 +84,14 @@ public final class StormGenerator {
             LeaderChanges::unnoticedHandOver,
             LeaderChanges::unnoticedHandOver);
 
+    private static final List<Fault> DISASTERS = List.of(
+            Disasters::loseMinority,
+            Disasters::loseMinority,
+            Disasters::hiddenDamage,
+            Disasters::outvote,
+            Disasters::staleLeader,
+            Disasters::lostPromise);
+
     /// The typical size of the state when clients write large znodes.
     private static final long LARGE_STATE_BYTES = 160_000;
 
@@ -101,6 +110,9 @@ public final class StormGenerator {
         settings.watchHistoryBytes = pick(streams.stream("watches"), 300, 5000, 1 << 20);
         settings.readOnlyMode = streams.stream("read-only").nextInt(3) == 0;
         settings.failover = failover(streams.stream("failover"), settings.tickMillis);
+        boolean heals = options.disasters() || streams.stream("healing").nextInt(8) > 0;
+        boolean hasLimits = !options.narrow() && streams.stream("memory").nextInt(8) == 0;
+        settings.guards = new GuardSettings(heals, hasLimits ? MemoryLimits.SMALLEST_BYTES : 0);
         settings.proxies = streams.stream("proxies").nextInt(4) == 0;
         // Otherwise a server hardly ever gets a snapshot while it holds clients.
         settings.snapshotsOnly =
@@ -119,6 +131,12 @@ public final class StormGenerator {
         }
         PlanBuilder builder = new PlanBuilder(random, settings.build());
         addActions(builder, options);
+        if (options.disasters() || (heals && streams.stream("disasters").nextInt(4) == 0)) {
+            addDisasters(builder);
+        }
+        if (hasLimits) {
+            MemoryLimits.addTo(builder);
+        }
         ClientLoad.addAroundFaults(builder, streams.stream("load"));
         return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
     }
@@ -227,6 +245,20 @@ public final class StormGenerator {
         operations(builder, options.busy());
         for (int i = random.nextBoolean() ? 0 : random.nextInt(10); i > 0; i--) {
             LEADER_CHANGES.get(random.nextInt(LEADER_CHANGES.size())).addTo(builder, random.nextLong(builder.millis()));
+        }
+    }
+
+    /// The loss of a majority comes late, because fewer invariants are checked after a recovery.
+    private static void addDisasters(PlanBuilder builder) {
+        RandomGenerator random = builder.random();
+        for (int i = 1 + random.nextInt(8); i > 0; i--) {
+            DISASTERS.get(random.nextInt(DISASTERS.size())).addTo(builder, random.nextLong(builder.millis()));
+        }
+        if (random.nextInt(4) == 0) {
+            Disasters.damageMany(builder, random.nextLong(builder.millis() / 2, builder.millis()));
+        }
+        for (int i = pick(random, 0, 0, 0, 0, 1, 1, 1, 2); i > 0; i--) {
+            Disasters.recover(builder, random.nextLong(builder.millis() / 3, builder.millis()));
         }
     }
 

@@ -8,9 +8,11 @@ package io.quorate.simulation.plan;
 /// @param busy the factor for the number of client requests
 /// @param narrow whether states are large and the bandwidth is so low that snapshots take longer than
 ///     `initLimit`
-public record StormOptions(int zookeepers, boolean faulty, boolean operators, int busy, boolean narrow) {
+/// @param disasters whether servers lose data in every storm, instead of only in some
+public record StormOptions(
+        int zookeepers, boolean faulty, boolean operators, int busy, boolean narrow, boolean disasters) {
     /// Only Quorate servers; the seed decides everything else.
-    public static final StormOptions DEFAULT = new StormOptions(0, false, false, 1, false);
+    public static final StormOptions DEFAULT = new StormOptions(0, false, false, 1, false, false);
 
     public StormOptions {
         if (zookeepers < 0) {
@@ -26,12 +28,17 @@ public record StormOptions(int zookeepers, boolean faulty, boolean operators, in
 
     /// Mixed ensembles of Quorate servers and ZooKeeper models.
     public static StormOptions mixed(int zookeepers, boolean faulty) {
-        return new StormOptions(zookeepers, faulty, false, 1, false);
+        return new StormOptions(zookeepers, faulty, false, 1, false, false);
     }
 
     /// A copy with large states and low bandwidth.
     public StormOptions withLowBandwidth() {
-        return new StormOptions(zookeepers, faulty, operators, busy, true);
+        return new StormOptions(zookeepers, faulty, operators, busy, true, disasters);
+    }
+
+    /// A copy in which servers lose data in every storm.
+    public StormOptions withDisasters() {
+        return new StormOptions(zookeepers, faulty, operators, busy, narrow, true);
     }
 
     /// The equivalent command-line options, each with a leading space.
@@ -40,6 +47,7 @@ public record StormOptions(int zookeepers, boolean faulty, boolean operators, in
                 + (faulty ? " --faulty" : "")
                 + (operators ? " --operators" : "")
                 + (busy == 1 ? "" : " --busy " + busy)
-                + (narrow ? " --narrow" : "");
+                + (narrow ? " --narrow" : "")
+                + (disasters ? " --disasters" : "");
     }
 }

@@ -22,6 +22,7 @@ public final class Reference {
     private final boolean localSessions;
     private final int maxDepth;
     private Zxid last;
+    private @Nullable Refusals refusals;
 
     /// The newest configuration that a new leader has activated, possibly without its txn.
     private String completed = "";
@@ -52,6 +53,11 @@ public final class Reference {
         this(InitialStates.of(snapshot), snapshot.zxid(), false, ANY);
     }
 
+    /// A reference with the same rules, which starts with a snapshot.
+    public Reference startingWith(SnapshotSource snapshot) {
+        return new Reference(InitialStates.of(snapshot), snapshot.zxid(), localSessions, maxDepth);
+    }
+
     private Reference(VersionStore store, Zxid first, boolean localSessions, int maxDepth) {
         this.store = store;
         this.localSessions = localSessions;
@@ -74,6 +80,16 @@ public final class Reference {
     /// Called when a new leader completes a pending reconfiguration, whose txn may be lost.
     public void configured(String text) {
         completed = text;
+    }
+
+    /// From now on, a valid write may be refused for lack of memory.
+    public void expectRefusals(Refusals judge) {
+        refusals = judge;
+    }
+
+    /// Whether a write, a session or a watch may be refused for lack of memory.
+    public boolean hasMemoryLimit() {
+        return refusals != null;
     }
 
     /// Whether sessions without a createSession txn are allowed.
@@ -163,7 +179,9 @@ public final class Reference {
         } else if (!isSessionMoved(txn)) {
             Txn expected = new Writes(before(header.zxid()), requester, header.timeMillis(), localSessions, maxDepth)
                     .prepare(request);
-            if (!Equivalence.equal(expected, txn)) {
+            if (refusals != null && Refusals.isRefusal(txn, expected)) {
+                refusals.check(header, expected);
+            } else if (!Equivalence.equal(expected, txn)) {
                 return format("%s of %s became %s at %s; expected %s", request, requester, txn, header, expected);
             }
         }

@@ -16,6 +16,14 @@ public class CompositeListener implements SimulationListener {
         all.addAll(List.of(listeners));
     }
 
+    public final void addFirst(SimulationListener listener) {
+        all.addFirst(listener);
+    }
+
+    public final void clear() {
+        all.clear();
+    }
+
     @Override
     public void started(ServerView server, Recovered recovered) {
         all.forEach(listener -> listener.started(server, recovered));

@@ -39,7 +39,10 @@ public enum CrashPoint {
     HAND_OVER(PeerMessage.HandOver.class),
     HAND_OVER_REQUEST(PeerMessage.HandOverRequest.class),
     HAND_OVER_REFUSED(PeerMessage.HandOverRefused.class),
-    IN_SYNC(PeerMessage.InSync.class);
+    IN_SYNC(PeerMessage.InSync.class),
+    // Reached mostly after a loss of data.
+    REJOIN_REQUESTED(Effect.SaveRejoin.class),
+    ROSTER_REQUESTED(Effect.SaveRoster.class);
 
     private static final CrashPoint[] BY_NUMBER = values();
 

@@ -4,6 +4,8 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Event;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,24 @@ final class ElectionNetwork {
         ServerProcess first = one.process();
         ServerProcess second = other.process();
         return first != null && second != null && (first.canReach(second) || second.canReach(first));
+    }
+
+    /// Whether the server can learn the current ports from a server that has them, perhaps through others that were
+    /// also down when the ports changed. A server does not contact observers.
+    static boolean reachesCurrentPorts(Machine machine, World world) {
+        List<Machine> reached = new ArrayList<>(List.of(machine));
+        for (int i = 0; i < reached.size(); i++) {
+            Machine from = reached.get(i);
+            for (Machine other : world.machines()) {
+                if (!reached.contains(other) && from.configurations().isVoter(other.id()) && canConnect(from, other)) {
+                    reached.add(other);
+                }
+            }
+        }
+        long newest = world.operatorView().newest().version();
+        return reached.stream()
+                .anyMatch(other ->
+                        other != machine && other.configurations().current().version() == newest);
     }
 
     private final class Connection {

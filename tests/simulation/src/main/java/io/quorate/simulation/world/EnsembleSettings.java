@@ -2,6 +2,7 @@ package io.quorate.simulation.world;
 
 import io.quorate.replica.EpochLimits;
 import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.storage.directory.StorageSettings;
@@ -23,6 +24,8 @@ import io.quorate.storage.directory.StorageSettings;
 /// @param membership observers, spare machines, and whether the membership can change
 /// @param bytesPerSecond the bandwidth between two servers; 0 for no limit
 /// @param failover whether servers hold clients and detect silence
+/// @param guards whether servers heal from their peers, and the memory limit with which they begin.
+///     Limits are checked only if it is not 0
 /// @param proxies whether a learner's connection is accepted before it is known whether the leader listens
 /// @param snapshotsOnly whether Quorate's leaders send every learner a snapshot
 public record EnsembleSettings(
@@ -43,6 +46,7 @@ public record EnsembleSettings(
         Membership membership,
         long bytesPerSecond,
         FailoverSettings failover,
+        GuardSettings guards,
         boolean proxies,
         boolean snapshotsOnly) {
 
@@ -95,6 +99,7 @@ public record EnsembleSettings(
         public Membership membership = Membership.FIXED;
         public long bytesPerSecond;
         public FailoverSettings failover = FailoverSettings.OFF;
+        public GuardSettings guards = GuardSettings.OFF;
         public boolean proxies;
         public boolean snapshotsOnly;
 
@@ -118,6 +123,7 @@ public record EnsembleSettings(
                     membership,
                     bytesPerSecond,
                     failover,
+                    guards,
                     proxies,
                     snapshotsOnly);
         }

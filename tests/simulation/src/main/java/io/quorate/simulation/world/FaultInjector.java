@@ -10,12 +10,14 @@ import java.util.concurrent.TimeUnit;
 public final class FaultInjector {
     private final World world;
     private final CrashInterceptor crashes;
+    private final DataLoss data;
     private boolean faultsHaveEnded;
 
     /// Installs itself as the world's interceptor.
     public FaultInjector(World world) {
         this.world = world;
         crashes = new CrashInterceptor(world);
+        data = new DataLoss(world);
         world.setInterceptor(crashes);
     }
 
@@ -219,36 +221,9 @@ public final class FaultInjector {
         }
     }
 
-    /// Flips a bit on disk. Applies only if the server is down and all other disks are intact.
-    public void flipBit(int server) {
-        if (machine(server).isDown() && othersAreIntact(server)) {
-            machine(server).flipBit();
-        }
-    }
-
-    /// Replaces the disk with an empty one. Applies only if the server is down and all other disks are intact.
-    public void wipe(int server) {
-        if (machine(server).isDown() && othersAreIntact(server)) {
-            machine(server).wipe();
-        }
-    }
-
-    /// Replaces the disk if the server has refused to start from it.
-    public void replaceDisk(int server) {
-        if (machine(server).refusal() != null) {
-            wipe(server);
-        }
-    }
-
-    /// Durability is guaranteed only while the servers with intact disks form a quorum.
-    private boolean othersAreIntact(int server) {
-        List<ServerId> others = world.machines().stream()
-                .map(Machine::id)
-                .filter(id -> id.value() != server)
-                .toList();
-        return world.machines().stream().allMatch(machine -> machine.id().value() == server || machine.hasHistory())
-                && world.operatorView().newest().isQuorum(others)
-                && world.machines().stream().allMatch(machine -> machine.isQuorumInFiles(others));
+    /// Damage and empty disks.
+    public DataLoss data() {
+        return data;
     }
 
     // ---- operators
@@ -284,6 +259,11 @@ public final class FaultInjector {
         });
     }
 
+    /// Takes effect at the server's next start.
+    public void setMemoryLimit(int server, long bytes) {
+        machine(server).setMemoryLimit(bytes);
+    }
+
     public void purge(int server, int retainedSnapshots) {
         ServerProcess process = machine(server).process();
         if (process != null) {
@@ -301,7 +281,7 @@ public final class FaultInjector {
         replaceDisks();
     }
 
-    /// Starts all stopped servers. A server whose disk is unusable gets an empty one.
+    /// Starts all stopped servers. A server whose disk is unusable, and which cannot heal, gets an empty one.
     public void replaceDisks() {
         installMembers();
         for (Machine machine : world.machines()) {
@@ -309,7 +289,7 @@ public final class FaultInjector {
                 world.count("operator: restart at a new address");
                 machine.killForNewAddress();
             }
-            replaceDisk((int) machine.id().value());
+            data.replaceDisk((int) machine.id().value());
             machine.start();
         }
     }

@@ -1,14 +1,13 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import io.quorate.runtime.disk.StorageWork;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
-import io.quorate.storage.memory.BitFlip;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
@@ -36,6 +35,7 @@ public final class Machine implements ServerView {
     private final World world;
     private final ServerId id;
     private final FaultyDisk disk = new FaultyDisk();
+    private final DiskState diskState = new DiskState();
     private final ConfigFiles configFiles;
     private final Clock clock;
     private final RandomGenerator random;
@@ -49,11 +49,8 @@ public final class Machine implements ServerView {
     /// Whether the last process ran at an address at which the other servers did not expect it.
     private boolean misplaced;
 
-    /// Whether a bit was flipped since the disk was new. The server may not have detected it yet.
-    private boolean flipped;
-
-    private boolean damaged;
-    private boolean wiped;
+    private long memoryLimitBytes;
+    private long nextMemoryLimitBytes;
     private int diskSlowness = 1;
     private boolean diskErrors;
     private boolean diskIsRepaired = true;
@@ -71,6 +68,7 @@ public final class Machine implements ServerView {
         this.foreign = world.foreignAt(id);
         this.configFiles = new ConfigFiles(disk, id);
         this.random = world.randomStreams().stream("machine " + id);
+        nextMemoryLimitBytes = world.setting().guards().memoryLimitBytes();
         installed = world.config().member(id) != null;
         this.clock = new Clock(world.scheduler(), TimeUnit.SECONDS.toNanos(1 + random.nextInt(1_000_000)));
     }
@@ -110,6 +108,15 @@ public final class Machine implements ServerView {
         return clock.localNanos();
     }
 
+    @Override
+    public long memoryLimitBytes() {
+        return memoryLimitBytes;
+    }
+
+    void setMemoryLimit(long bytes) {
+        nextMemoryLimitBytes = bytes;
+    }
+
     public FaultyDisk disk() {
         return disk;
     }
@@ -124,13 +131,9 @@ public final class Machine implements ServerView {
     }
 
     /// Whether `servers` are a quorum of the newest configuration in this machine's files, even if that is only
-    /// proposed. Always true if the files are missing or older than the active configuration.
+    /// proposed. Always true if the files are older than the active configuration.
     boolean isQuorumInFiles(List<ServerId> servers) {
-        ConfigFiles files = new ConfigFiles(disk.copy(), id);
-        if (!files.exist()) {
-            return true;
-        }
-        EnsembleConfig known = files.read().lastSeen();
+        EnsembleConfig known = storedConfigurations().lastSeen();
         return known.version() < world.operatorView().newest().version() || known.isQuorum(servers);
     }
 
@@ -139,8 +142,43 @@ public final class Machine implements ServerView {
         if (foreign != null) {
             return foreign.recovered();
         }
-        return StorageWork.recover(
-                DataDirectory.open(disk.copy(), DATA, LOGS, ServerProcess.storage(world.setting(), !wiped)));
+        FaultyDisk copy = disk.copy();
+        DataDirectory directory =
+                DataDirectory.open(copy, DATA, LOGS, ServerProcess.storage(world.setting(), diskState.mayBeNew()));
+        return StorageWork.recover(directory, mayHeal(configurationsOn(copy)));
+    }
+
+    /// The configurations with which the server would start now.
+    Configurations storedConfigurations() {
+        return configurationsOn(world.setting().membership().reconfigurable() ? disk.copy() : new FaultyDisk());
+    }
+
+    private Configurations configurationsOn(FaultyDisk copy) {
+        ConfigFiles files = new ConfigFiles(copy, id);
+        return files.exist() ? files.read() : Configurations.of(world.config());
+    }
+
+    /// Whether the server starts on damaged files: by its own configuration, the others are a quorum.
+    boolean mayHeal(Configurations known) {
+        return world.setting().guards().healsFromPeers()
+                && known.isQuorum(known.voterIds().stream()
+                        .filter(voter -> !voter.equals(id))
+                        .toList());
+    }
+
+    /// Like {@link #reload}; null if the files are unusable.
+    @Nullable
+    Recovered tryReload() {
+        try {
+            return reload();
+        } catch (StorageFailure _) {
+            return null;
+        }
+    }
+
+    /// Like {@link #reload}; null if damage may have made the files unusable since the server started.
+    public @Nullable Recovered reloadUnlessDamaged() {
+        return diskState.canBeReloaded() ? reload() : null;
     }
 
     /// Why the server refused its last start; null if it started.
@@ -193,9 +231,11 @@ public final class Machine implements ServerView {
             return;
         }
         misplaced = false;
+        memoryLimitBytes = nextMemoryLimitBytes;
         armDiskCrash();
         try {
-            ServerProcess begun = ServerProcess.boot(world, this, !wiped);
+            ServerProcess begun = ServerProcess.boot(world, this, diskState.mayBeNew());
+            noteDamage(begun.recovered());
             process = begun;
             begun.start();
         } catch (StorageFailure failure) {
@@ -204,6 +244,18 @@ public final class Machine implements ServerView {
             powerOff("power failure during startup");
         } catch (ProcessKilled _) {
             kill("killed during startup");
+        }
+    }
+
+    /// Damage counts from the start that finds it, even if it is older.
+    private void noteDamage(Recovered recovered) {
+        diskState.onStarted();
+        if (recovered.rejoin() == Rejoin.DAMAGED) {
+            if (!diskState.wasEverDamaged()) {
+                throw new InvariantViolation("I-RECOVERY", "server %s takes its intact disk for damaged", id);
+            }
+            diskState.onUnusable(this);
+            world.listeners().damaged(this, "the server finds its files unusable");
         }
     }
 
@@ -239,7 +291,7 @@ public final class Machine implements ServerView {
     private boolean hasUsableAddress(@Nullable Member own) {
         Member wanted = world.operatorView().newest().member(id);
         return own != null
-                && (!(wiped || misplaced)
+                && (!(diskState.isWiped() || misplaced)
                         || wanted == null
                         || wanted.addresses().equals(own.addresses()));
     }
@@ -255,15 +307,7 @@ public final class Machine implements ServerView {
         return process != null
                 && member != null
                 && !process.listensAt(member)
-                && (!process.isOnHostOf(member) || reachesNoVoter());
-    }
-
-    /// Whether the server can reach none of the voters that it knows, because it was down when their ports
-    /// changed. A server does not contact observers.
-    private boolean reachesNoVoter() {
-        return world.machines().stream()
-                .filter(other -> other != this && configurations().isVoter(other.id()))
-                .noneMatch(other -> ElectionNetwork.canConnect(this, other));
+                && (!process.isOnHostOf(member) || !ElectionNetwork.reachesCurrentPorts(this, world));
     }
 
     /// Kills the process. If its file still has the old address, the next start rewrites the file.
@@ -298,24 +342,29 @@ public final class Machine implements ServerView {
     }
 
     private void refused(StorageFailure failure) {
-        if (!flipped && !diskErrors) {
+        if (!diskState.wasEverDamaged() && !diskErrors) {
             throw new InvariantViolation(
                     "I-RECOVERY",
                     "server %s cannot start from its own disk: %s",
                     id,
                     String.valueOf(failure.getMessage()));
         }
-        damaged |= flipped;
+        diskState.onRefused();
         refusal = failure;
         world.count("start refused");
         world.listeners().stopped(this, "refused to start: " + failure.getMessage(), false);
     }
 
+    /// Cancels a crash that waits for a disk operation.
+    void disarmDisk() {
+        disk.losePowerDuringOperation(NEVER);
+        disk.killDuringOperation(NEVER, random);
+    }
+
     /// Ends all faults of this machine, including scheduled ones.
     void endAllFaults() {
         repairDisk();
-        disk.losePowerDuringOperation(NEVER);
-        disk.killDuringOperation(NEVER, random);
+        disarmDisk();
         powerOffInOperation = 0;
         killInOperation = 0;
         clock.drift(0);
@@ -357,45 +406,28 @@ public final class Machine implements ServerView {
     // ---- damage
 
     /// Replaces the disk with an empty one. The process must not be running.
-    void wipe() {
-        requireDown("wipe its disk");
+    ///
+    /// @param asNew whether the server starts without `db.autocreate=false`
+    void wipe(boolean asNew) {
+        if (!isDown()) {
+            throw new IllegalStateException("server " + id + " is running; cannot wipe its disk");
+        }
         disk.wipe();
         if (foreign != null) {
             foreign.wipe();
         }
-        flipped = false;
-        damaged = false;
-        wiped = true;
-        world.count("disk wiped");
+        diskState.onWiped(asNew);
+        world.count(asNew ? "disk wiped, unannounced" : "disk wiped");
         world.listeners().damaged(this, "its disk was replaced by an empty one");
     }
 
-    /// Flips one bit on the disk. The process must not be running.
-    void flipBit() {
-        requireDown("damage its disk");
-        if (foreign != null) {
-            // The model's disk stores objects, not bytes.
-            return;
-        }
-        BitFlip what = disk.flip(random, file -> !file.startsWith(ConfigFiles.DIRECTORY));
-        if (what != null) {
-            flipped = true;
-            damaged = true;
-            world.count("bit flipped");
-            world.listeners().damaged(this, what.toString());
-        }
+    DiskState diskState() {
+        return diskState;
     }
 
-    /// Whether the disk holds a history: it is neither damaged nor wiped, or the server has caught up since.
-    boolean hasHistory() {
-        return !damaged && !wiped;
-    }
-
-    /// Called when the server is in sync with a leader, which repairs any damage. If the ensemble has no txns
-    /// yet, a wiped disk still counts as empty.
-    void caughtUp() {
-        damaged = false;
-        wiped &= tree().zxid().equals(Zxid.ZERO);
+    @Override
+    public boolean looksNew() {
+        return diskState.looksNew();
     }
 
     void slowDisk(int times) {
@@ -446,11 +478,5 @@ public final class Machine implements ServerView {
     /// Whether the process is neither running nor starting.
     public boolean isDown() {
         return process == null && !starting;
-    }
-
-    private void requireDown(String what) {
-        if (!isDown()) {
-            throw new IllegalStateException("server " + id + " is running; cannot " + what);
-        }
     }
 }

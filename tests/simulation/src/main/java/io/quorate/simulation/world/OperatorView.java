@@ -1,6 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.replica.Rejoin;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
@@ -36,12 +37,23 @@ public final class OperatorView {
         return newest;
     }
 
-    /// Whether every member has a history. A reconfiguration while a member is still catching up could create a
-    /// quorum without the history.
-    public boolean allMembersHaveHistory() {
+    /// Whether a reconfiguration is safe. While a member is still catching up, it could create a quorum without the
+    /// history, unless that member knows that it is rejoining. The checks after a recovery know only one
+    /// configuration.
+    public boolean mayReconfigure() {
         EnsembleConfig members = newest();
-        return world.machines().stream()
-                .allMatch(machine -> machine.hasHistory() || members.member(machine.id()) == null);
+        return world.recoveredEpoch() == 0
+                && world.machines().stream()
+                        .allMatch(machine -> !machine.looksNew()
+                                && (machine.diskState().isIntact()
+                                        || members.member(machine.id()) == null
+                                        || isRejoining(machine)));
+    }
+
+    private boolean isRejoining(Machine machine) {
+        return world.setting().guards().healsFromPeers()
+                && machine.isUp()
+                && machine.status().rejoining().reason() != Rejoin.NONE;
     }
 
     /// Records a configuration that is active on some server.

@@ -12,6 +12,7 @@ import io.quorate.replica.CleanerSettings;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.MembershipSettings;
 import io.quorate.replica.ObserverSettings;
 import io.quorate.replica.PeerLimits;
@@ -124,7 +125,7 @@ final class ServerProcess {
         }
         StorageSettings storage = storage(setting, mayBeNew);
         DataDirectory directory = DataDirectory.open(machine.disk(), Machine.DATA, Machine.LOGS, storage);
-        Recovered recovered = StorageWork.recover(directory);
+        Recovered recovered = StorageWork.recover(directory, machine.mayHeal(configurations));
         Settings settings = new Settings(
                 machine.id(),
                 setting.standalone(),
@@ -144,8 +145,10 @@ final class ServerProcess {
                 new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS),
                 new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
                 machine.random().nextLong());
+        GuardSettings guards = new GuardSettings(setting.guards().healsFromPeers(), machine.memoryLimitBytes());
         long startMillis = directory.recordStart(machine.clock().wallMillis());
-        Replica replica = new Replica(settings.with(setting.failover()), configurations, recovered, startMillis);
+        Replica replica =
+                new Replica(settings.with(setting.failover()).with(guards), configurations, recovered, startMillis);
         return new ServerProcess(
                 world, machine, new ServerLogic.QuorateReplica(replica), directory, recovered, configurations);
     }
@@ -183,6 +186,10 @@ final class ServerProcess {
 
     Machine machine() {
         return machine;
+    }
+
+    Recovered recovered() {
+        return recovered;
     }
 
     ServerLogic logic() {
@@ -327,8 +334,9 @@ final class ServerProcess {
         for (Event event : events) {
             step(event, pending);
         }
-        if (!machine.hasHistory() && logic.status().serving()) {
-            machine.caughtUp();
+        Zxid zxid = logic.tree().zxid();
+        if (machine.diskState().isBehind() && logic.status().serving() && zxid.epoch() >= world.recoveredEpoch()) {
+            machine.diskState().onCaughtUp(machine, !zxid.equals(Zxid.ZERO));
         }
         execute(pending);
         if (!stopped) {
@@ -413,8 +421,14 @@ final class ServerProcess {
             case Effect.StorageCommand order -> {
                 if (order instanceof Effect.SaveConfigurations(Configurations next)) {
                     configured(next);
+                } else if (order instanceof Effect.SaveRejoin) {
+                    machine.diskState().onWaitEnded();
                 }
                 storageThreads.submit(order);
+            }
+            case Effect.CannotRejoin _ -> {
+                machine.diskState().onWaitEnded();
+                machine.kill("it cannot rejoin");
             }
             case Effect.Report _ -> {
                 // Only for the log.
@@ -427,7 +441,7 @@ final class ServerProcess {
         try {
             work.run();
         } catch (StorageFailure failure) {
-            if (!machine.hasDiskErrors()) {
+            if (!machine.hasDiskErrors() && !machine.diskState().wasEverDamaged()) {
                 throw failure;
             }
             world.count("stopped by a disk error");

@@ -28,6 +28,16 @@ public interface ServerView {
     /// @throws IllegalStateException if the process is not running
     Configurations configurations();
 
+    /// Whether the disk was wiped, and only the other servers can tell this one so.
+    default boolean looksNew() {
+        return false;
+    }
+
+    /// The memory limit with which the server has started; 0 for none.
+    default long memoryLimitBytes() {
+        return 0;
+    }
+
     /// The server's own monotonic clock, which drifts. The replica's last tick is not later than this.
     long localNanos();
 }

@@ -54,7 +54,7 @@ public final class Trace implements SimulationListener {
                                 recovered.tree().zxid(),
                                 recovered.acceptedEpoch(),
                                 recovered.currentEpoch(),
-                                recovered.mayVote() ? "may vote" : "may not vote"));
+                                recovered.mayVote() ? "may vote" : "rejoining: " + recovered.rejoin()));
     }
 
     @Override

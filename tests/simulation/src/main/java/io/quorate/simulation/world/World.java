@@ -32,6 +32,7 @@ public final class World implements ClientNetwork {
     private final OperatorView operatorView;
     private Interceptor interceptor = new Interceptor() {};
     private long lastConnection;
+    private long recoveredEpoch;
     private boolean hasRareDelays = true;
 
     /// All servers are stopped at first.
@@ -111,6 +112,16 @@ public final class World implements ClientNetwork {
                 .filter(machine -> machine.isUp() && machine.status().state() == ServerState.LEADING)
                 .findFirst()
                 .orElseGet(() -> machines.firstEntry().getValue());
+    }
+
+    /// The epoch with which the latest recovery began; 0 if there was none.
+    public long recoveredEpoch() {
+        return recoveredEpoch;
+    }
+
+    void onRecovery(long epoch, EnsembleConfig members) {
+        recoveredEpoch = epoch;
+        operatorView.observe(members);
     }
 
     public void setInterceptor(Interceptor interceptor) {

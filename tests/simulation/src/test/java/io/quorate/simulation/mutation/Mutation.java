@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// ```
 /// A one-line title.
 /// Details: which schedule triggers the bug, and which invariant should detect it.
-/// A line may end with "Needs operators." or with "Needs ZooKeepers."
+/// A line may end with "Needs operators.", "Needs ZooKeepers." or "Needs disasters."
 /// --- path/of/a/Source.java
 /// @@
 ///  a context line
@@ -27,9 +27,15 @@ import java.util.stream.Stream;
 ///
 /// @param needsOperators whether the bug needs reconfigurations, which few storms have by default
 /// @param needsZooKeepers whether the bug needs ZooKeeper peers, which no storm has by default
+/// @param needsDisasters whether the bug needs a loss of data, which few storms have by default
 /// @param changes the changes by source path, relative to the root of the repository
 record Mutation(
-        String name, String title, boolean needsOperators, boolean needsZooKeepers, Map<String, List<Change>> changes) {
+        String name,
+        String title,
+        boolean needsOperators,
+        boolean needsZooKeepers,
+        boolean needsDisasters,
+        Map<String, List<Change>> changes) {
     /// Replaces the lines `before` with the lines `after`.
     record Change(List<String> before, List<String> after) {}
 
@@ -65,7 +71,13 @@ record Mutation(
         if (changes.isEmpty() || changes.values().stream().anyMatch(List::isEmpty)) {
             throw new IllegalArgumentException("the mutation " + name + " changes nothing");
         }
-        return new Mutation(name, lines.getFirst(), needs("operators", lines), needs("ZooKeepers", lines), changes);
+        return new Mutation(
+                name,
+                lines.getFirst(),
+                needs("operators", lines),
+                needs("ZooKeepers", lines),
+                needs("disasters", lines),
+                changes);
     }
 
     private static boolean needs(String whom, List<String> lines) {

@@ -53,7 +53,8 @@ final class MutationSearch implements Closeable {
     /// Tries the seeds from `first` to `last` until the mutant fails where the original code passes.
     Result find(Mutation mutation, long first, long last) throws IOException {
         long begun = cpuNanos();
-        LongFunction<String[]> original = new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers());
+        LongFunction<String[]> original =
+                new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
         LongFunction<String[]> runs = mutant(mutation);
         for (long seed = first; seed <= last; seed++) {
             String[] failure = runs.apply(seed);
@@ -79,8 +80,8 @@ final class MutationSearch implements Closeable {
         ClassLoader loader = new MutantLoader(MutationSearch.class.getClassLoader(), classes);
         try {
             return (LongFunction<String[]>) loader.loadClass(SeedRun.class.getName())
-                    .getDeclaredConstructor(boolean.class, boolean.class)
-                    .newInstance(mutation.needsOperators(), mutation.needsZooKeepers());
+                    .getDeclaredConstructor(boolean.class, boolean.class, boolean.class)
+                    .newInstance(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot begin the runs of " + mutation.name(), e);
         }

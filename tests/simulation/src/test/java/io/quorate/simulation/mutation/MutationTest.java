@@ -33,7 +33,7 @@ final class MutationTest {
 
     @Test
     void everyMutationMatchesTheSource() throws IOException {
-        assertThat(all()).hasSizeGreaterThanOrEqualTo(189);
+        assertThat(all()).hasSizeGreaterThanOrEqualTo(206);
         for (Mutation mutation : all()) {
             mutation.mutate(search::source);
         }

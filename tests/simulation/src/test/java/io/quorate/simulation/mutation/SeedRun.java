@@ -13,8 +13,9 @@ public final class SeedRun implements LongFunction<String[]> {
 
     /// @param operators whether every storm has reconfigurations
     /// @param zooKeepers whether one server is a ZooKeeper model
-    public SeedRun(boolean operators, boolean zooKeepers) {
-        options = new StormOptions(zooKeepers ? 1 : 0, false, operators, 1, false);
+    /// @param disasters whether servers lose data in every storm
+    public SeedRun(boolean operators, boolean zooKeepers, boolean disasters) {
+        options = new StormOptions(zooKeepers ? 1 : 0, false, operators, 1, false, disasters);
     }
 
     /// Odd seeds have three servers, even ones five.

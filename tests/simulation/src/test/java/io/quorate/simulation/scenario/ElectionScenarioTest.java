@@ -24,7 +24,7 @@ final class ElectionScenarioTest {
         scenario.client(leader).create("/committed");
         int blank = scenario.others(append(stale, leader))[0];
         scenario.crashAll();
-        scenario.faults().wipe(blank);
+        scenario.faults().data().wipe(blank);
 
         // These servers are a majority, but none has the committed txn.
         scenario.launch(append(stale, blank));

@@ -7,11 +7,15 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.NewSessions;
+import io.quorate.simulation.client.Operator;
+import io.quorate.simulation.client.ReconfigRequests;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
+import io.quorate.simulation.world.OperatorView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +118,33 @@ final class ReconfigurationScenarioTest {
         scenario.client(scenario.awaitLeader(LEADER, 3 - away)).create("/without-it");
         scenario.start(away);
         scenario.assertConvergesWith("/without-it");
+    }
+
+    /// A leader that is a quorum alone changes all ports, and forgets the old ones in a restart. The other two find
+    /// each other, but not the leader, until the operator gives them the new list.
+    @Test
+    void twoServersThatMissAPortChangeNeedTheNewList() {
+        Scenario scenario = Scenario.of(3, settings -> settings.membership = new Membership(true, 0, 0, false, 1))
+                .startAll();
+        scenario.crash(1, 2);
+        scenario.awaitLeader(LEADER);
+        OperatorView view = scenario.world().operatorView();
+        long version = view.newest().version();
+        Operator operator = new Operator(scenario.environment(), view, new SplittableRandom(1));
+        scenario.until("the ports have changed", () -> {
+            new ReconfigRequests(operator, () -> new ServerId(LEADER)).ports(List.of(1, 2, LEADER));
+            scenario.pass(10);
+            return view.newest().version() > version;
+        });
+        scenario.restart(LEADER);
+
+        scenario.launch(1, 2);
+        scenario.pass(120);
+        assertThat(scenario.isServing(1) || scenario.isServing(2)).isFalse();
+
+        scenario.assertConverges();
+        assertThat(scenario.world().counters().get("operator: restart at a new address"))
+                .isPositive();
     }
 
     /// I-CONFIG-CHAIN: the leader crashes during a change of all ports, when none, one or both followers have

@@ -1,5 +1,6 @@
 package io.quorate.simulation.scenario;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
@@ -244,6 +245,12 @@ final class Scenario {
     void install(int... servers) {
         Arrays.stream(servers).forEach(faults::install);
         awaitServing(servers);
+    }
+
+    /// Runs `quorate recover` on the best server that is not `lost`, and returns that server, which is stopped.
+    int recover(List<Integer> lost) {
+        return (int) requireNonNull(requireNonNull(checked).recoverMajority(lost, List.of(), false))
+                .value();
     }
 
     /// The ids of the members of the newest configuration.

@@ -326,7 +326,7 @@ final class SessionScenarioTest {
         List<SessionId> given = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             scenario.crash(server);
-            scenario.faults().wipe(server);
+            scenario.faults().data().wipe(server);
             scenario.start(server);
             ScriptedClient leaves = scenario.client(server);
             given.add(leaves.session());

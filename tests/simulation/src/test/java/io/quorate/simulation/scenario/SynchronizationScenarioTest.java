@@ -284,7 +284,7 @@ final class SynchronizationScenarioTest {
             client.create("/a");
             scenario.crash(learner);
             if (bySnapshot) {
-                scenario.faults().wipe(learner);
+                scenario.faults().data().wipe(learner);
             }
             client.create("/b");
             client.create("/c");
@@ -334,7 +334,7 @@ final class SynchronizationScenarioTest {
         ScriptedClient client = scenario.client(leader);
         client.create("/before");
         scenario.crash(blank);
-        scenario.faults().wipe(blank);
+        scenario.faults().data().wipe(blank);
         scenario.faults().slowDown(leader, blank, 50);
         scenario.faults().slowDisk(blank, 20);
 

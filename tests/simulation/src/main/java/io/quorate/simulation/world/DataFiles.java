@@ -1,0 +1,108 @@
+package io.quorate.simulation.world;
+
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.storage.memory.FaultyDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A copy of the files in a server's data directories that are not empty.
+final class DataFiles {
+    private static final String LOG = "log.";
+    private static final String SNAPSHOT = "snapshot.";
+
+    private final Map<Path, byte[]> contents = new TreeMap<>();
+
+    DataFiles(FaultyDisk disk) {
+        // Reading the copy triggers none of the disk's faults.
+        FaultyDisk copy = disk.copy();
+        for (Path top : List.of(Machine.DATA, Machine.LOGS)) {
+            Path directory = top.resolve("version-2");
+            try {
+                for (String name : copy.exists(directory) ? copy.list(directory) : List.<String>of()) {
+                    if (copy.size(directory.resolve(name)) > 0) {
+                        contents.put(directory.resolve(name), copy.contentOf(directory.resolve(name)));
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /// All files but the older snapshots and logs, and those that a server has kept for the operator. Most files are of
+    /// these kinds, and no start reads them.
+    List<Path> inUse() {
+        List<Path> files = new ArrayList<>(newest(SNAPSHOT, 2));
+        files.addAll(newest(LOG, 3));
+        contents.keySet().stream()
+                .filter(file -> !name(file).contains(LOG) && !name(file).contains(SNAPSHOT))
+                .filter(file -> !name(file).contains("-"))
+                .forEach(files::add);
+        return files;
+    }
+
+    /// The recent snapshots and logs to which the server no longer writes.
+    List<Path> closed() {
+        List<Path> files = new ArrayList<>(newest(SNAPSHOT, 2));
+        newest(LOG, 3).stream().skip(1).forEach(files::add);
+        return files;
+    }
+
+    static boolean isLog(Path file) {
+        return name(file).startsWith(LOG);
+    }
+
+    private List<Path> newest(String prefix, int count) {
+        Comparator<Path> byZxid =
+                Comparator.comparingLong(file -> Long.parseLong(name(file).substring(prefix.length()), 16));
+        return contents.keySet().stream()
+                .filter(file -> name(file).startsWith(prefix))
+                .sorted(byZxid.reversed())
+                .limit(count)
+                .toList();
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    /// Undoes any later change of a file.
+    void restore(FaultyDisk disk, Path file) {
+        disk.put(file, contents.getOrDefault(file, new byte[0]));
+    }
+
+    /// The files as a power failure may leave them.
+    static DataFiles durableOn(Machine machine) {
+        FaultyDisk copy = machine.disk().copy();
+        copy.crash(machine.random(), FaultyDisk.Unsynced.LOST);
+        return new DataFiles(copy);
+    }
+
+    private static boolean startsWith(byte[] whole, byte[] start) {
+        int length = Damage.usedBytes(start);
+        return whole.length >= length && Arrays.equals(whole, 0, length, start, 0, length);
+    }
+
+    /// Each of these snapshots and logs must still exist, under any name.
+    void checkKeptOn(Machine machine) {
+        DataFiles now = new DataFiles(machine.disk());
+        contents.forEach((file, content) -> {
+            boolean holdsHistory = isLog(file) || name(file).startsWith(SNAPSHOT);
+            if (holdsHistory && now.contents.values().stream().noneMatch(other -> startsWith(other, content))) {
+                throw new InvariantViolation(
+                        "I-SET-ASIDE",
+                        "server %s has not kept %s, and has only %s",
+                        machine.id(),
+                        file,
+                        now.contents.keySet());
+            }
+        });
+    }
+}

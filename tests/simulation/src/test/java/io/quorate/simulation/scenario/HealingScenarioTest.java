@@ -1,0 +1,102 @@
+package io.quorate.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Effect;
+import io.quorate.replica.GuardSettings;
+import io.quorate.replica.NewSessions;
+import io.quorate.replica.Rejoin;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.Membership;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/// Servers that lose their data, and recoveries. Server 3 leads at first.
+final class HealingScenarioTest {
+    private static Scenario three(Consumer<EnsembleSettings.Builder> changes) {
+        return Scenario.of(3, changes.andThen(settings -> settings.guards = new GuardSettings(true, 0)));
+    }
+
+    /// I-REJOIN: the reconfiguration does not synchronize the new voter again.
+    @Test
+    void aServerThatBecameAVoterWhileItFollowedIsRecognizedWhenItComesBackEmpty() {
+        Scenario scenario = three(settings -> settings.membership = new Membership(true, 0, 1, false, 0));
+        scenario.start(1, 2, 3).install(4);
+        assertThat(scenario.client(3).reconfigureAsync(null, 4).await().error()).isEqualTo(ErrorCode.OK);
+        scenario.pass(5);
+
+        assertThat(scenario.disk(1).roster().formerMembers()).contains(new ServerId(4));
+        scenario.crash(4);
+        scenario.faults().data().wipeUnannounced(4);
+        Match.Latch rejoins = scenario.watch(4, new Effect.SaveRejoin(Rejoin.EMPTY)::equals);
+        scenario.start(4);
+        assertThat(rejoins.hasMatched()).isTrue();
+    }
+
+    /// The observer finds a first leader that fails, and then gets another leader's history from its observer master.
+    /// With the birth of the first, it would look like the survivor of an older history, and stop all voters.
+    @Test
+    void anObserverDoesNotTakeTheBirthOfAFirstLeaderThatFailed() {
+        Scenario scenario = three(settings -> settings.membership = new Membership(true, 1, 0, true, 0));
+        scenario.drop(3, Match.sends(PeerMessage.LeaderInfo.class));
+        scenario.launch(2, 3);
+        scenario.pass(3);
+        scenario.launch(1);
+        Match.Latch connects = scenario.watch(4, Match.emits(Effect.ConnectToObserverMaster.class));
+        scenario.launch(4);
+        scenario.until("the observer has found the first leader", connects::hasMatched);
+        scenario.faults().kill(3);
+        scenario.clearRules();
+        scenario.client(scenario.awaitLeader(1, 2)).create("/first");
+        scenario.start(3, 4);
+
+        assertThat(scenario.disk(4).roster().birthMillis())
+                .isIn(0L, scenario.disk(2).roster().birthMillis());
+        scenario.restart(4);
+        scenario.assertConvergesWith("/first");
+    }
+
+    /// Server 3 has more than half of the weight. Its vote for no candidate, while it waits for the survivor,
+    /// must not end the election.
+    @Test
+    void aLostServerThatIsAQuorumAloneSupportsTheRecovery() {
+        Scenario scenario = three(settings -> settings.membership = new Membership(false, 0, 0, false, 1))
+                .startAll();
+        scenario.client(3).create("/before");
+        scenario.pass(1);
+        int survivor = scenario.recover(List.of(3));
+        scenario.launch(survivor);
+        scenario.pass(10);
+        scenario.crash(survivor);
+
+        scenario.launch(3);
+        scenario.pass(30);
+
+        assertThat(scenario.status(3).rejoining().reason()).isEqualTo(Rejoin.SUPERSEDED);
+        scenario.assertConvergesWith("/before");
+    }
+
+    /// I-RECOVERED: the server keeps running, so its local sessions are still in memory.
+    @Test
+    void aRecoveryEndsTheLocalSessionsOfTheOtherServers() {
+        Scenario scenario =
+                three(settings -> settings.newSessions = NewSessions.LOCAL).startAll();
+        scenario.client(1);
+        scenario.drop(1, Match.receives(PeerMessage.Proposal.class).or(Match.receives(PeerMessage.Commit.class)));
+        scenario.client(3).create("/before");
+        scenario.clearRules();
+        assertThat(scenario.status(1).counts().localSessions()).isOne();
+
+        assertThat(scenario.recover(List.of(3))).isEqualTo(2);
+        scenario.start(2);
+        scenario.until(
+                "server 1 has the new history", () -> scenario.tree(1).zxid().epoch() > 1000);
+
+        assertThat(scenario.status(1).counts().localSessions()).isZero();
+        scenario.assertConvergesWith("/before");
+    }
+}

@@ -53,7 +53,27 @@ final class TwoCopiesTest {
 
     @Test
     void twoServersWithFlippedBitsStopAndKeepTheirFiles() throws Exception {
-        bothCopiesAreDamaged(new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG));
+        Ensemble ensemble = newEnsemble();
+        TreeImage _ = writeWithoutTheThird(ensemble);
+        List<Member> victims = ensemble.allExcept(ensemble.member(3));
+        var before = new TreeMap<Path, Integer>();
+        for (Member victim : victims) {
+            Path _ = new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG).applyTo(victim.data(), victim.data());
+            before.putAll(checksums(victim));
+            // A damaged server waits this long for a quorum before it ends.
+            victim.configure("initLimit=2");
+        }
+
+        ensemble.members().forEach(Member::start);
+        // The other one may have started too late to learn of the first.
+        Member ended = Eventually.yields(
+                "a damaged server ends",
+                () -> victims.stream().filter(victim -> !victim.alive()).findFirst());
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.lastLines()).contains("This server cannot heal", "quorate recover");
+        assertThat(anyServes(ensemble)).isFalse();
+        ensemble.stop();
+        assertThat(checksums(victims)).isEqualTo(before);
     }
 
     @ParameterizedTest
@@ -111,9 +131,7 @@ final class TwoCopiesTest {
             assertThat(said).contains("quorate recover");
         });
         ensemble.stop();
-        var after = new TreeMap<Path, Integer>();
-        victims.forEach(victim -> after.putAll(checksums(victim)));
-        assertThat(after).containsAllEntriesOf(before);
+        assertThat(checksums(victims)).containsAllEntriesOf(before);
     }
 
     private Ensemble newEnsemble() {
@@ -155,6 +173,12 @@ final class TwoCopiesTest {
 
     private static boolean anyServes(Ensemble ensemble) {
         return ensemble.members().stream().anyMatch(member -> member.mode().isPresent());
+    }
+
+    private static Map<Path, Integer> checksums(List<Member> members) {
+        var checksums = new TreeMap<Path, Integer>();
+        members.forEach(member -> checksums.putAll(checksums(member)));
+        return checksums;
     }
 
     /// Of the snapshots and log files.

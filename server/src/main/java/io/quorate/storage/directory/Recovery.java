@@ -233,6 +233,7 @@ final class Recovery<T extends SnapshotSource> {
         private final RecentEntries recent = new RecentEntries(settings.recentTxns());
         private final List<Zxid> damagedNotReached;
         private T state;
+        private Zxid lastCovered = Zxid.ZERO;
         private long txns;
         private long bytes;
 
@@ -246,6 +247,11 @@ final class Recovery<T extends SnapshotSource> {
         /// certain only within the snapshot's epoch: the last txns of an earlier epoch may be uncommitted.
         @Override
         public void covered(Entry entry) {
+            // The replay does not need these txns, so it accepts a file that is missing or cut short among them.
+            if (entry.zxid().isAfter(lastCovered.next())) {
+                recent.clear();
+            }
+            lastCovered = Zxid.max(lastCovered, entry.zxid());
             if (entry.zxid().epoch() == base.epoch()) {
                 recent.add(entry);
             } else {
@@ -255,6 +261,9 @@ final class Recovery<T extends SnapshotSource> {
 
         @Override
         public void txn(Entry entry) {
+            if (txns == 0 && !lastCovered.equals(base)) {
+                recent.clear();
+            }
             LoggedTxn txn = TxnCodec.decode(entry.bytes());
             recent.add(entry);
             damagedNotReached.remove(txn.zxid());

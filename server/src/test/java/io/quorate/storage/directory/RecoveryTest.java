@@ -185,6 +185,18 @@ class RecoveryTest {
     // ---- recent txns for learners
 
     @Test
+    void recentTxnsBeginAfterALogThatIsCutShortBeforeTheSnapshot() {
+        directory.append(1, 1, 2);
+        directory.snapshot();
+        directory.append(1, 3, 4);
+        directory.snapshot();
+        directory.append(1, 5, 6);
+        directory.putLog(Txns.at(1, 3));
+        assertThat(directory.load().recent().stream().map(LoggedTxn::zxid))
+                .containsExactly(Zxid.of(1, 5), Zxid.of(1, 6));
+    }
+
+    @Test
     void recentTxnsIncludeCoveredTxnsOfTheSnapshotsEpoch() {
         directory.append(1, 1, 4);
         directory.append(2, 1, 3);

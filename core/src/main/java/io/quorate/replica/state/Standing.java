@@ -68,8 +68,10 @@ public final class Standing {
         lineage = new Lineage(history, members, clock, outbox);
         declaredNew = recovered.declaredNew();
         reason = recovered.rejoin();
-        right = Right.NONE;
-        updateRight();
+        // A server that had synchronized since the recovery would be a former member in its own roster.
+boolean wasSupporter = members.recoveredEpoch() > 0 && reason != Rejoin.DAMAGED;
+right = wasSupporter ? Right.SUPPORT : Right.NONE;
+updateRight();
     }
 
     public Right right() {

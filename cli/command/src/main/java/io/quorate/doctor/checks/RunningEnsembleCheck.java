@@ -36,7 +36,7 @@ public final class RunningEnsembleCheck {
     private static final List<String> SHARED =
             List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout", "electionAlg");
 
-    private static final List<ConditionKind> OUT_OF_SYNC =
+    static final List<ConditionKind> OUT_OF_SYNC =
             List.of(ConditionKind.VOTER_MISSING, ConditionKind.SERVER_LAGGING, ConditionKind.REJOINING);
 
     private final List<RunningServer> servers;

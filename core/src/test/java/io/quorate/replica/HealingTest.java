@@ -250,27 +250,27 @@ final class HealingTest {
     }
 
     @Test
-void serversThatCrashBeforeTheyHaveTheRecoveredHistoryStillElectTheSurvivor() {
-ensemble.begin();
-write(3, "/kept");
-ensemble.onEvent = (server, event) -> {
-if (event instanceof Event.EpochsSaved && server.id.value() != 1) {
-ensemble.stuckDisks.add(server.id.value());
-}
-};
-recoverFrom(1);
-ensemble.passUntil(() -> ensemble.stuckDisks.size() == 2);
-ensemble.kill(2, 3);
-ensemble.onEvent = (_, _) -> {};
-ensemble.stuckDisks.clear();
+    void serversThatCrashBeforeTheyHaveTheRecoveredHistoryStillElectTheSurvivor() {
+        ensemble.begin();
+        write(3, "/kept");
+        ensemble.onEvent = (server, event) -> {
+            if (event instanceof Event.EpochsSaved && server.id.value() != 1) {
+                ensemble.stuckDisks.add(server.id.value());
+            }
+        };
+        recoverFrom(1);
+        ensemble.passUntil(() -> ensemble.stuckDisks.size() == 2);
+        ensemble.kill(2, 3);
+        ensemble.onEvent = (_, _) -> {};
+        ensemble.stuckDisks.clear();
 
-ensemble.startCrashedServers();
+        ensemble.startCrashedServers();
 
-assertAllHave("/kept");
-}
+        assertAllHave("/kept");
+    }
 
-@Test
-void aLossAfterARecoveryCountsAgain() {
+    @Test
+    void aLossAfterARecoveryCountsAgain() {
         ensemble.begin();
         recoverFrom(1);
         ensemble.passUntilServing(1);

@@ -146,14 +146,14 @@ final class RunningFindingsTest {
     }
 
     @Test
-void aSmallEnsembleWithAllItsVotersIsOnlyANote() {
-Findings findings = new Findings();
-ConditionFindings.add(reporting(leader(), ConditionKind.NO_SPARE_VOTER), findings);
-assertThat(ServerFiles.sentences(findings)).containsExactly("NOTE zk1:2181: no_spare_voter: Its words.");
-}
+    void aSmallEnsembleWithAllItsVotersIsOnlyANote() {
+        Findings findings = new Findings();
+        ConditionFindings.add(reporting(leader(), ConditionKind.NO_SPARE_VOTER), findings);
+        assertThat(ServerFiles.sentences(findings)).containsExactly("NOTE zk1:2181: no_spare_voter: Its words.");
+    }
 
-@Test
-void whetherSilentServersHaveALeaderIsNotKnown() {
+    @Test
+    void whetherSilentServersHaveALeaderIsNotKnown() {
         assertThat(found(new RunningServer(new ServerAddress("zk1", 2181), Map.of(), "refused")))
                 .containsExactly("ERROR zk1:2181: It does not answer: refused.");
     }

@@ -69,9 +69,9 @@ public final class Standing {
         declaredNew = recovered.declaredNew();
         reason = recovered.rejoin();
         // A server that had synchronized since the recovery would be a former member in its own roster.
-boolean wasSupporter = members.recoveredEpoch() > 0 && reason != Rejoin.DAMAGED;
-right = wasSupporter ? Right.SUPPORT : Right.NONE;
-updateRight();
+        boolean wasSupporter = members.recoveredEpoch() > 0 && reason != Rejoin.DAMAGED;
+        right = wasSupporter ? Right.SUPPORT : Right.NONE;
+        updateRight();
     }
 
     public Right right() {

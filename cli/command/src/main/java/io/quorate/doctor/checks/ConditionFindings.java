@@ -19,10 +19,15 @@ public final class ConditionFindings {
             switch (isByDesign(condition, server) ? Severity.NOTE : condition.severity()) {
                 case CRITICAL -> findings.error(server.name(), what, remedy);
                 case WARNING -> findings.warning(server.name(), what, remedy);
-                case NOTE -> findings.note(server.name(), what, remedy); } } }
+                case NOTE -> findings.note(server.name(), what, remedy);
+            }
+        }
+    }
 
-/// An ensemble of one or two voters never has a spare one. While all are in sync, that must not change the exit code.
-private static boolean isByDesign(Condition condition, RunningServer server) {
-return condition.is(ConditionKind.NO_SPARE_VOTER) && RunningEnsembleCheck.OUT_OF_SYNC.stream().noneMatch(kind -> ConditionQuery.reports(server, kind));
-}
+    /// An ensemble of one or two voters never has a spare one. While all are in sync, that must not change the exit
+    /// code.
+    private static boolean isByDesign(Condition condition, RunningServer server) {
+        return condition.is(ConditionKind.NO_SPARE_VOTER)
+                && RunningEnsembleCheck.OUT_OF_SYNC.stream().noneMatch(kind -> ConditionQuery.reports(server, kind));
+    }
 }

@@ -149,7 +149,7 @@ final class RunningFindingsTest {
     void aSmallEnsembleWithAllItsVotersIsOnlyANote() {
         Findings findings = new Findings();
         ConditionFindings.add(reporting(leader(), ConditionKind.NO_SPARE_VOTER), findings);
-        assertThat(ServerFiles.sentences(findings)).containsExactly("NOTE zk1:2181: no_spare_voter: Its words.");
+        assertThat(ServerFiles.sentences(findings)).containsExactly("note zk1:2181: no_spare_voter: Its words.");
     }
 
     @Test

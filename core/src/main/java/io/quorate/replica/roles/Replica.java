@@ -233,7 +233,9 @@ public final class Replica {
     ///
     /// @return whether the active configuration has changed
     private boolean adoptNewerConfig(ElectionNotification notification) {
+        // A server that has lost its vote searches at once, while its last txns may still be pending.
         if (!context.election().isSearching()
+                || !history.isIdle()
                 || !context.settings().membership().reconfigurable()) {
             return false;
         }

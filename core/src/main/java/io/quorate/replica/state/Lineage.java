@@ -5,7 +5,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
-import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -85,14 +84,15 @@ final class Lineage {
         if (foreign && warnedOfBirth != report.birthMillis()) {
             warnedOfBirth = report.birthMillis();
             outbox.warn(
-                    ("Server %s has another history: it began at %s, this server's at %s. Neither follows the other."
+                    ("Server %s has another history: it began %d minutes ago, this server's %d. Neither follows the other."
                                     + " Move version-2 aside on the servers whose data you do not need, or run `quorate recover` on one whose data you need")
-                            .formatted(
-                                    from,
-                                    Instant.ofEpochMilli(report.birthMillis()),
-                                    Instant.ofEpochMilli(members.birthMillis())));
+                            .formatted(from, minutesSince(report.birthMillis()), minutesSince(members.birthMillis())));
         }
         return foreign;
+    }
+
+    private long minutesSince(long wallMillis) {
+        return TimeUnit.MILLISECONDS.toMinutes(clock.wallMillis() - wallMillis);
     }
 
     /// A recovery decides between two histories.

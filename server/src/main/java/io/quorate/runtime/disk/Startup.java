@@ -49,6 +49,9 @@ public final class Startup {
     /// @throws StorageFailure if the files cannot be used, and this server cannot heal
     public Recovered recover(DataDirectory directory, Measurements measurements) {
         new RecoveryMarker(new RealDisk(), config.directories().snapshots()).checkAbsent();
+        if (checksCompleteness()) {
+            directory.checkCompleteness();
+        }
         long began = System.nanoTime();
         TimedRecovery recovery =
                 new TimedRecovery(new TreeRecovery(config.znodes().ttlForms()));
@@ -79,6 +82,12 @@ public final class Startup {
                 tree.zxid(),
                 TimeUnit.NANOSECONDS.toMillis(tookNanos));
         return recovered;
+    }
+
+    /// Also if this server cannot heal: its members may have changed since the damage.
+    public boolean checksCompleteness() {
+        return config.storage().guards().healsFromPeers()
+                && !config.membership().standalone();
     }
 
     public boolean mayHeal() {

@@ -63,7 +63,7 @@ public final class DataDirectory implements Closeable {
     private volatile @Nullable Damage damage;
 
     private boolean declaredNew;
-    private boolean mayHeal;
+    private boolean checksCompleteness;
 
     /// @param firstSnapshot writes the empty state, from which a leader's DIFF starts
     private record Damage(String problem, TxnLog.Precondition firstSnapshot) {}
@@ -149,7 +149,7 @@ public final class DataDirectory implements Closeable {
             historyEnd.clear();
         }
         RecoveredState<T> loaded = recovery.load(initialized, historyEnd.read());
-        if (mayHeal && !initialized && rejoinMarker() == RejoinMarker.NONE) {
+        if (checksCompleteness && !initialized && rejoinMarker() == RejoinMarker.NONE) {
             epochs.checkCurrentIsKnown(loaded.lastLogged());
         }
         epochs.load(loaded.lastLogged());
@@ -171,16 +171,22 @@ public final class DataDirectory implements Closeable {
         historyEnd.resume();
     }
 
+    /// Makes {@link #load} take a log that has lost its end, or a lost `currentEpoch`, for damage. A member of an
+    /// ensemble would otherwise vote with less than it has acknowledged.
+    public void checkCompleteness() {
+        checksCompleteness = true;
+        if (settings.forceSync()) {
+            historyEnd.enable();
+        }
+    }
+
     /// Like {@link #load}, for a server that can get its history from the others. It also notices a log that has
     /// lost its end. After damage it returns an empty state, and {@link #damage} says why. Then the history must
     /// not be changed before {@link #setAside}.
     ///
     /// @throws StorageFailure if the files cannot be used for another reason than damage
     public <T extends SnapshotSource> RecoveredState<T> loadToleratingDamage(TreeLoader<T> loader) {
-        mayHeal = true;
-        if (settings.forceSync()) {
-            historyEnd.enable();
-        }
+        checkCompleteness();
         try {
             return load(loader);
         } catch (StorageFailure failure) {

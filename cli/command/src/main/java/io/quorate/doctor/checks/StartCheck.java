@@ -39,6 +39,9 @@ public final class StartCheck {
         TtlForms forms = config == null ? TtlForms.MARKED : config.znodes().ttlForms();
         try (DataDirectory directory = DataDirectory.open(new OverlayDisk(new RealDisk()), data, log, settings)) {
             TreeRecovery loader = new TreeRecovery(forms);
+            if (config != null && new Startup(config).checksCompleteness()) {
+                directory.checkCompleteness();
+            }
             boolean mayHeal = config != null && new Startup(config).mayHeal();
             RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
             if (directory.damage() != null) {

@@ -145,7 +145,14 @@ public final class Machine implements ServerView {
         FaultyDisk copy = disk.copy();
         DataDirectory directory =
                 DataDirectory.open(copy, DATA, LOGS, ServerProcess.storage(world.setting(), diskState.mayBeNew()));
-        return StorageWork.recover(directory, mayHeal(configurationsOn(copy)));
+        return recover(directory, configurationsOn(copy));
+    }
+
+    Recovered recover(DataDirectory directory, Configurations known) {
+        if (world.setting().guards().healsFromPeers() && !world.setting().standalone()) {
+            directory.checkCompleteness();
+        }
+        return StorageWork.recover(directory, mayHeal(known));
     }
 
     /// The configurations with which the server would start now.

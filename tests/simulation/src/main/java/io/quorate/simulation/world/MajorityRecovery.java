@@ -75,8 +75,13 @@ public final class MajorityRecovery {
         lost.wipe(true);
     }
 
+    /// Servers ignore the recovery of a server that they have removed from the ensemble.
     private boolean mayLead(Machine machine) {
-        return machine.storedConfigurations().current().mayLead(machine.id());
+        EnsembleConfig own = machine.storedConfigurations().current();
+        return own.mayLead(machine.id())
+                && world.machines().stream()
+                        .map(other -> other.storedConfigurations().current())
+                        .noneMatch(other -> other.version() > own.version() && other.member(machine.id()) == null);
     }
 
     private @Nullable Candidate inspect(Machine machine) {

@@ -21,7 +21,6 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.SnapshotLimits;
 import io.quorate.replica.SyncLimits;
 import io.quorate.replica.roles.Replica;
-import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
@@ -125,7 +124,7 @@ final class ServerProcess {
         }
         StorageSettings storage = storage(setting, mayBeNew);
         DataDirectory directory = DataDirectory.open(machine.disk(), Machine.DATA, Machine.LOGS, storage);
-        Recovered recovered = StorageWork.recover(directory, machine.mayHeal(configurations));
+        Recovered recovered = machine.recover(directory, configurations);
         Settings settings = new Settings(
                 machine.id(),
                 setting.standalone(),

@@ -1,6 +1,7 @@
 package io.quorate.backup;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,8 @@ final class BackupObserver {
 
     private static final LinkId LINK = new LinkId(-1);
     private static final int CONNECT_MILLIS = 10_000;
+
+    private static final int ANNOUNCE_MILLIS = 2_000;
 
     /// Leaders ping twice in a tick.
     private static final int READ_TIMEOUT_MILLIS = 60_000;
@@ -130,9 +134,29 @@ final class BackupObserver {
             }
             port.flush();
         }
+        if (end instanceof End.Complete) {
+            announceBackup();
+        }
         port.drop(LINK);
         port.flush();
         return end;
+    }
+
+    /// The leader takes a ping as the sign of a backup. Closing the link at once could discard it, so a question that
+    /// every leader answers follows it.
+    private void announceBackup() throws IOException, InterruptedException {
+        send(new PeerMessage.LearnerPing(chapter.last(), Map.of()));
+        send(new PeerMessage.Revalidate(SessionId.NONE, 0));
+        port.flush();
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANNOUNCE_MILLIS);
+        while (System.nanoTime() - deadlineNanos < 0) {
+            Event event = received.next(ANNOUNCE_MILLIS);
+            if (event == null
+                    || event instanceof Event.LinkLost
+                    || (event instanceof Event.FromLeader from && from.message() instanceof PeerMessage.Revalidated)) {
+                return;
+            }
+        }
     }
 
     /// Whether the leader has confirmed the chapter on this connection.
@@ -273,10 +297,6 @@ final class BackupObserver {
         chapter.confirm(sameHistory ? millis : 0, servers);
         confirmedAtMillis = System.currentTimeMillis();
         end = listener.follows() ? null : new End.Complete();
-        if (end != null) {
-            // The leader takes a ping as the sign of a backup. A backup that follows replies to the leader's.
-            send(new PeerMessage.LearnerPing(chapter.last(), Map.of()));
-        }
     }
 
     private void send(PeerMessage message) {

@@ -95,8 +95,9 @@ final class BackupOfEnsembleTest {
         try (ThreeServers servers = new ThreeServers(directory, "").start()) {
             assertThat(ages(servers)).noneMatch(age -> age >= 0);
             servers.stop(1);
-            while (Tool.backup(archive(), "--config", servers.config(2)).exitCode() != 0) {
-                // The other two may be electing a leader.
+            while (Tool.backup(archive(), "--config", servers.config(2)).exitCode() != 0
+                    || ages(servers).stream().noneMatch(age -> age >= 0)) {
+                // The other two may be electing a leader, also right after the backup.
                 LockSupport.parkNanos(POLL_NANOS);
                 assertThat(Thread.currentThread().isInterrupted()).isFalse();
             }

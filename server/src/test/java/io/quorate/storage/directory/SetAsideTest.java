@@ -173,15 +173,15 @@ class SetAsideTest {
     }
 
     /// Without its checksum, the rest looks like a file from ZooKeeper.
-@Test
-void soIsACurrentEpochThatHasLostDigits() {
-disk.put(DATA.resolve(EpochFiles.CURRENT), new byte[] {'0'});
+    @Test
+    void soIsACurrentEpochThatHasLostDigits() {
+        disk.put(DATA.resolve(EpochFiles.CURRENT), new byte[] {'0'});
 
-assertThat(start().rejoin()).isEqualTo(Rejoin.DAMAGED);
-}
+        assertThat(start().rejoin()).isEqualTo(Rejoin.DAMAGED);
+    }
 
-@Test
-void aLeaderMayShortenTheHistory() {
+    @Test
+    void aLeaderMayShortenTheHistory() {
         run(new Effect.TruncateLog(Zxid.of(1, 5)));
         assertThat(start().rejoin()).isEqualTo(Rejoin.NONE);
 

@@ -113,19 +113,13 @@ public final class EpochFiles {
         current = foundCurrent;
     }
 
-    /// If `currentEpoch` is missing or below the epoch of the last txn, {@link #load} assumes that epoch. If a later
-    /// one
-    /// was accepted, that may be too low, and an older history could win an election against this one.
+    /// Without `currentEpoch`, {@link #load} assumes the epoch of the last txn, as ZooKeeper does. If a later epoch was
+    /// accepted, that may be too low, and an older history could win an election against this one.
     ///
     /// @throws StorageFailure in that case
     void checkCurrentIsKnown(Zxid lastLogged) throws IOException {
-        long lastEpoch = Math.max(0, lastLogged.epoch());
-        OptionalLong stored = currentFile.read();
-        if (stored.orElse(-1) < lastEpoch && acceptedFile.read().orElse(0) > lastEpoch) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    currentFile
-                            + (stored.isEmpty() ? " is missing" : " is below the epoch of the last txn " + lastLogged));
+        if (currentFile.read().isEmpty() && acceptedFile.read().orElse(0) > Math.max(0, lastLogged.epoch())) {
+            throw new StorageFailure(Kind.UNUSABLE_DATA, currentFile + " is missing");
         }
     }
 

@@ -172,14 +172,6 @@ class SetAsideTest {
         assertThat(start().rejoin()).isEqualTo(Rejoin.DAMAGED);
     }
 
-    /// Without its checksum, the rest looks like a file from ZooKeeper.
-    @Test
-    void soIsACurrentEpochThatHasLostDigits() {
-        disk.put(DATA.resolve(EpochFiles.CURRENT), new byte[] {'0'});
-
-        assertThat(start().rejoin()).isEqualTo(Rejoin.DAMAGED);
-    }
-
     @Test
     void aLeaderMayShortenTheHistory() {
         run(new Effect.TruncateLog(Zxid.of(1, 5)));

@@ -43,19 +43,17 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Also for the build order: the test kit's API is compared with the released API. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The examples run on the test kit, and its API is compared with the released API. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-test</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- The simulation's clients, reference model and checkers also verify histories of real servers. -->
     <dependency>

@@ -64,6 +64,21 @@ final class CommandSendingZk implements Zk {
     }
 
     @Override
+    public void cutOff(long sessionId) {
+        send("cut-off " + sessionId);
+    }
+
+    @Override
+    public void blackHole(long sessionId) {
+        send("black-hole " + sessionId);
+    }
+
+    @Override
+    public void cutOffUnnoticed(long sessionId) {
+        send("cut-off-unnoticed " + sessionId);
+    }
+
+    @Override
     public void delay(Duration delay) {
         send("delay " + delay.toNanos() + "ns");
     }

@@ -47,6 +47,29 @@ public interface Zk extends AutoCloseable {
     /// Returns the number of the server that a session is connected to, or 0 if it is not connected.
     int serverOf(long sessionId);
 
+    // ---- faults of one client
+
+    /// Cuts off one client until {@link #heal}: its connection is closed, and no server lets it resume its
+    /// session. The session expires after its timeout, which starts now, or by {@link #expire}. Other sessions are
+    /// not affected, nor is a new session that the client opens.
+    default void cutOff(long sessionId) {
+        throw unsupported("cutOff");
+    }
+
+    /// Like {@link #cutOff}, but the connection stays open and carries nothing. The client notices when it times
+    /// out, usually after two thirds of its session timeout. {@link #heal} delivers the held requests and replies
+    /// of a connection that is still open.
+    default void blackHole(long sessionId) {
+        throw unsupported("blackHole");
+    }
+
+    /// Like {@link #blackHole}, but the client gets replies to its pings, so it considers itself connected until
+    /// {@link #heal}, even if its session has expired. This is the state of a process that wakes up from a pause.
+    /// Its requests wait for `heal`, so a blocking call needs another thread. Closing the client does not wait.
+    default void cutOffUnnoticed(long sessionId) {
+        throw unsupported("cutOffUnnoticed");
+    }
+
     // ---- faults of the client network and of the disks
 
     /// Delays all replies and watch events by the given time.
@@ -118,7 +141,13 @@ public interface Zk extends AutoCloseable {
     /// Returns the seed of the random faults, or 0 if no random fault was injected.
     long seed();
 
-    /// Stops the ensemble. Returns when its threads and processes have ended and its ports are released.
+    /// Stops the ensemble. Returns when its threads have ended and its ports are released.
     @Override
     void close();
+
+    /// For implementations that are older than the method.
+    private UnsupportedOperationException unsupported(String method) {
+        return new UnsupportedOperationException(
+                getClass().getName() + " does not implement " + method + "; if it wraps a Zk, forward the call");
+    }
 }

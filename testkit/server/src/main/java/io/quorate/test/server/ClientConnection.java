@@ -5,9 +5,8 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
-import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
@@ -15,7 +14,6 @@ import io.quorate.replica.Event;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -26,9 +24,9 @@ import java.util.concurrent.TimeUnit;
 
 /// The server side of one client connection.
 ///
-/// The session stays alive as long as the connection is open, even if the client gets no CPU time to send
-/// pings: this class sends pings to the server on the client's behalf.
-final class ClientConnection implements EnsembleThread.SocketHandler {
+/// The session stays alive as long as the connection is open and not cut, even if the client gets no CPU time to
+/// send pings: this class sends pings to the server on the client's behalf.
+final class ClientConnection implements ClientChannel.Receiver {
     private enum Phase {
         /// Waiting for the connect request.
         AWAITING_REQUEST,
@@ -45,25 +43,20 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     /// While the server holds its clients, the connection stops reading after this many bytes without a reply.
     private static final long MAX_HELD_BYTES = 8 << 20;
 
-    /// The connection is closed if the client leaves more bytes than this unread.
-    private static final long MAX_UNREAD_BYTES = 64 << 20;
-
-    /// How long a client has to read the last replies and close its side of the connection.
-    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final ConnectionId id;
     private final InProcessServer server;
     private final ClientSocket socket;
-    private final SelectionKey key;
+    private final ClientChannel channel;
+    private final ClientGate gate;
     private final InetSocketAddress remote;
     private final long acceptedMillis;
     private final Timeline timeline;
     private final Faults faults;
 
     private Phase phase = Phase.AWAITING_REQUEST;
+    private SessionId requestedSession = SessionId.NONE;
     private SessionId session = SessionId.NONE;
     private int timeoutMillis;
-    private boolean writeScheduled;
     private int outstanding;
     private long bytesSinceReply;
     private long received;
@@ -81,9 +74,6 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     private final DelayLine requests;
     private final DelayLine replies;
     private final SplittableRandom random;
-
-    /// Whether the last reply is queued, so that the output is shut down once it is written.
-    private boolean lastReplyQueued;
 
     ClientConnection(
             ConnectionId id,
@@ -103,12 +93,28 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
         requests = new DelayLine(timeline);
         replies = new DelayLine(timeline);
         random = faults.splitRandom();
-        key = socket.register(selector, this);
-        updateInterestOps();
+        channel =
+                new ClientChannel(socket, this, server.config().clients().maxFrameBytes(), selector, timeline, faults);
+        gate = new ClientGate(channel);
+        channel.resume();
     }
 
     SessionId session() {
         return session;
+    }
+
+    /// Whether the connection has this session, or has asked to resume it.
+    boolean isFor(SessionId wanted) {
+        return session.equals(wanted) || requestedSession.equals(wanted);
+    }
+
+    int timeoutMillis() {
+        return timeoutMillis;
+    }
+
+    /// Whether the server gets pings for the session of this connection.
+    boolean isKeptAlive() {
+        return phase == Phase.OPEN && !faults.isCut() && !gate.isShut();
     }
 
     /// Whether the connection has an established session.
@@ -118,7 +124,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
 
     /// Whether all requests are answered, and the replies are passed to the socket.
     boolean isIdle() {
-        return (outstanding == 0 || phase == Phase.CLOSING) && replies.isEmpty() && !writeScheduled;
+        return (outstanding == 0 || phase == Phase.CLOSING) && replies.isEmpty() && channel.isIdle();
     }
 
     Connections.Row row() {
@@ -126,7 +132,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
                 remote,
                 session,
                 timeoutMillis,
-                canAcceptRequests(),
+                channel.acceptsFrames(),
                 outstanding,
                 received,
                 sent,
@@ -141,137 +147,116 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
                 socket.isEncrypted());
     }
 
-    // ---- the socket
+    // ---- faults
 
-    @Override
-    public void onReady() {
-        try {
-            if (key.isValid() && key.isWritable()) {
-                write();
-            }
-            if (key.isValid() && key.isReadable()) {
-                read();
-            }
-        } catch (IOException ignored) {
-            // The client has disconnected.
-            drop();
-        }
+    /// Called after the network is cut.
+    void onCut() {
+        channel.resume();
     }
 
-    private void updateInterestOps() {
-        if (key.isValid()) {
-            boolean reads = phase == Phase.CLOSING || canAcceptRequests();
-            int operations =
-                    (reads ? SelectionKey.OP_READ : 0) | (socket.unwrittenBytes() == 0 ? 0 : SelectionKey.OP_WRITE);
-            key.interestOps(faults.isCut() ? 0 : operations);
+    void isolate(Isolation how) {
+        if (isKeptAlive()) {
+            // The session's timeout starts now, not at an earlier ping.
+            ping(true);
         }
+        gate.shut(how);
     }
 
-    /// Called after the network is cut or healed.
-    void onFaultsChanged() {
-        if (!faults.isCut()) {
-            requests.flush();
-            replies.flush();
-        }
-        scheduleWrite();
-        updateInterestOps();
-        if (phase == Phase.OPEN && !faults.isCut()) {
+    void onHealed() {
+        gate.open();
+        requests.flush();
+        replies.flush();
+        channel.resume();
+        if (isKeptAlive()) {
             ping(true);
         }
     }
 
     /// Closes the connection immediately. The session can be resumed on another connection.
     void drop() {
-        if (socket.isOpen()) {
-            boolean handshakeForwarded = phase != Phase.AWAITING_REQUEST;
-            phase = Phase.CLOSING;
-            socket.close();
-            requests.discard();
-            replies.discard();
-            server.clients().remove(id);
-            if (handshakeForwarded) {
-                server.post(new Event.ClientDisconnected(id));
-            }
+        channel.close();
+    }
+
+    /// Like {@link #drop}, but a client that is cut off does not see it.
+    void abandon() {
+        if (gate.isShut()) {
+            closeAfterReplies();
+        } else {
+            drop();
+        }
+    }
+
+    @Override
+    public void onClosed() {
+        boolean handshakeForwarded = phase != Phase.AWAITING_REQUEST;
+        phase = Phase.CLOSING;
+        requests.discard();
+        replies.discard();
+        server.clients().remove(id);
+        if (handshakeForwarded) {
+            server.post(new Event.ClientDisconnected(id));
         }
     }
 
     // ---- requests
 
-    private void read() throws IOException {
-        if (!socket.read()) {
-            drop();
-        } else if (phase == Phase.CLOSING) {
-            socket.in().limit(0);
-        } else {
-            handleInput();
+    @Override
+    public ClientChannel.Input nextInput() {
+        if (gate.isShut()) {
+            return ClientChannel.Input.FRAME;
         }
+        return switch (phase) {
+            case AWAITING_REQUEST -> ClientChannel.Input.FRAME_OR_WORD;
+            case AWAITING_RESPONSE -> ClientChannel.Input.WAIT;
+            case OPEN -> hasRoomForRequests() ? ClientChannel.Input.FRAME : ClientChannel.Input.WAIT;
+            case CLOSING -> ClientChannel.Input.DISCARD;
+        };
     }
 
-    private boolean canAcceptRequests() {
-        return (phase == Phase.AWAITING_REQUEST || phase == Phase.OPEN)
-                && socket.unwrittenBytes() == 0
-                && outstanding < MAX_OUTSTANDING
-                && (bytesSinceReply < MAX_HELD_BYTES || !server.isHolding());
+    private boolean hasRoomForRequests() {
+        return outstanding < MAX_OUTSTANDING && (bytesSinceReply < MAX_HELD_BYTES || !server.isHolding());
     }
 
-    private void handleInput() {
-        boolean more = true;
-        while (more && canAcceptRequests()) {
-            more = handleNextFrame(socket.in());
-        }
-        updateInterestOps();
-    }
-
-    /// Handles the next frame. Returns false if the buffer does not hold a complete frame.
-    private boolean handleNextFrame(ByteBuffer in) {
-        if (in.remaining() < Integer.BYTES) {
-            return false;
-        }
-        int length = in.getInt(in.position());
-        if (phase == Phase.AWAITING_REQUEST && TestServerStats.isFourLetterWord(length)) {
-            answerFourLetterWord();
-            return false;
-        }
-        if (length < 0 || length > server.config().clients().maxFrameBytes()) {
-            drop();
-            return false;
-        }
-        if (in.remaining() < Integer.BYTES + length) {
-            return false;
-        }
-        byte[] frame = new byte[in.getInt()];
-        in.get(frame);
-        try {
-            handleInput(frame);
-        } catch (MalformedException ignored) {
-            drop();
-        }
-        return true;
-    }
-
-    private void answerFourLetterWord() {
-        byte[] letters = new byte[Integer.BYTES];
-        socket.in().get(letters);
-        String answer = TestServerStats.answer(server, new String(letters, StandardCharsets.US_ASCII));
+    @Override
+    public void onFourLetterWord(String word) {
+        String answer = TestServerStats.answer(server, word);
         if (answer == null) {
             drop();
             return;
         }
-        afterReplyDelay(() -> add(ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8))));
+        replies.after(faults.delayNanos(), () -> gate.send(ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8))));
         closeAfterReplies();
     }
 
-    private void handleInput(byte[] frame) {
-        if (phase == Phase.AWAITING_REQUEST) {
-            var handshake = ClientCodec.readConnectRequest(frame);
+    @Override
+    public void onFrame(byte[] frame) {
+        if (phase == Phase.AWAITING_REQUEST && !gate.isShut()) {
+            onConnectRequest(ClientCodec.readConnectRequest(frame));
+        } else {
+            ClientCodec.RequestFrame decoded = ClientCodec.readRequest(frame);
+            int bytes = frame.length;
+            gate.receive(decoded.request().op(), bytes, () -> onRequest(decoded, bytes));
+        }
+    }
+
+    private void onConnectRequest(ConnectRequest request) {
+        requestedSession = request.session();
+        Faults.Isolated isolated = faults.isolated(requestedSession);
+        if (isolated == null) {
             phase = Phase.AWAITING_RESPONSE;
-            server.post(new Event.ClientHandshake(id, handshake, ReservedPort.HOST, socket.subject()));
+            server.post(new Event.ClientHandshake(id, request, ReservedPort.HOST, socket.subject()));
+        } else {
+            gate.shut(isolated.how(), request, isolated.timeoutMillis());
+        }
+    }
+
+    private void onRequest(ClientCodec.RequestFrame decoded, int bytes) {
+        if (phase != Phase.OPEN) {
             return;
         }
-        ClientCodec.RequestFrame decoded = ClientCodec.readRequest(frame);
         OpCode op = decoded.request().op();
         received++;
-        bytesSinceReply += frame.length;
+        bytesSinceReply += bytes;
         if (op == OpCode.PING) {
             // The number of pings depends on timing, so pings must not consume random numbers.
             ping(false);
@@ -298,7 +283,7 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
     private void keepAlive() {
         server.schedule(TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3, () -> {
             if (phase == Phase.OPEN) {
-                if (!faults.isCut()) {
+                if (isKeptAlive()) {
                     ping(true);
                 }
                 keepAlive();
@@ -332,66 +317,12 @@ final class ClientConnection implements EnsembleThread.SocketHandler {
             }
         }
         sent++;
-        afterReplyDelay(() -> add(frame(message)));
-    }
-
-    private void add(ByteBuffer bytes) {
-        try {
-            socket.add(bytes);
-        } catch (IOException ignored) {
-            drop();
-        }
+        replies.after(faults.delayNanos(), () -> gate.send(ClientChannel.frame(message)));
     }
 
     /// Closes the connection after the queued replies are sent.
     void closeAfterReplies() {
         phase = Phase.CLOSING;
-        afterReplyDelay(() -> lastReplyQueued = true);
-    }
-
-    private void afterReplyDelay(Runnable task) {
-        replies.after(faults.delayNanos(), () -> {
-            task.run();
-            scheduleWrite();
-        });
-    }
-
-    private static ByteBuffer frame(ServerMessage message) {
-        JuteWriter jute = new JuteWriter();
-        int begin = jute.beginBuffer();
-        ClientCodec.writeMessage(message, jute);
-        jute.endBuffer(begin);
-        return ByteBuffer.wrap(jute.toByteArray());
-    }
-
-    /// Schedules one socket write for all messages of the current batch.
-    private void scheduleWrite() {
-        if (!writeScheduled) {
-            writeScheduled = true;
-            timeline.schedule(0, () -> {
-                writeScheduled = false;
-                try {
-                    write();
-                } catch (IOException ignored) {
-                    drop();
-                }
-            });
-        }
-    }
-
-    private void write() throws IOException {
-        if (faults.isCut() || !socket.isOpen()) {
-            return;
-        }
-        socket.write();
-        if (socket.unwrittenBytes() > MAX_UNREAD_BYTES) {
-            drop();
-        } else if (lastReplyQueued && socket.unwrittenBytes() == 0) {
-            lastReplyQueued = false;
-            socket.shutdownOutput();
-            timeline.schedule(LINGER_NANOS, this::drop);
-        }
-        // Back-pressure from unwritten replies may have held up requests.
-        handleInput();
+        replies.after(faults.delayNanos(), gate::finish);
     }
 }

@@ -137,9 +137,18 @@ final class ClientPort {
         connections.remove(id);
     }
 
-    /// Called after the network is cut or healed.
-    void onFaultsChanged() {
-        List.copyOf(connections.values()).forEach(ClientConnection::onFaultsChanged);
+    void onCut() {
+        connections.values().forEach(ClientConnection::onCut);
+    }
+
+    void isolate(SessionId session, Isolation how) {
+        List.copyOf(connections.values()).stream()
+                .filter(connection -> connection.isFor(session))
+                .forEach(connection -> connection.isolate(how));
+    }
+
+    void onHealed() {
+        List.copyOf(connections.values()).forEach(ClientConnection::onHealed);
     }
 
     /// Closes all connections and refuses new ones. The ports stay reserved.

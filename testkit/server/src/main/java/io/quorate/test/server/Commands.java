@@ -21,6 +21,9 @@ public final class Commands implements UnaryOperator<String>, Closeable {
               lose-next-write-reply      execute the next write, then close its connection
               slow-disk TIME             make each disk flush take TIME
               cut                        block all traffic between clients and servers
+              cut-off SESSION            close the connections of one client, and refuse to resume its session
+              black-hole SESSION         block all traffic of one client; it notices when it times out
+              cut-off-unnoticed SESSION  like black-hole, but its pings are answered, so it never notices
               partition SERVER...        partition these servers from the others
               heal                       remove all faults above, and unfreeze the clock
               leader                     return the number of the leader, or 0
@@ -93,6 +96,9 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "lose-next-write-reply" -> ensemble.changeFaults(Faults::loseNextWriteReply);
             case "slow-disk _" -> ensemble.changeFaults(faults -> faults.slowDisk(Arguments.time(argument)));
             case "cut" -> ensemble.cut();
+            case "cut-off _" -> ensemble.isolate(Arguments.number(argument), Isolation.DISCONNECTED);
+            case "black-hole _" -> ensemble.isolate(Arguments.number(argument), Isolation.BLACK_HOLE);
+            case "cut-off-unnoticed _" -> ensemble.isolate(Arguments.number(argument), Isolation.UNNOTICED);
             case "heal" -> ensemble.heal();
             case "kill _" -> ensemble.kill(Arguments.server(argument));
             case "stop _" -> ensemble.stop(Arguments.server(argument));

@@ -3,7 +3,6 @@ package io.quorate.test.server;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.replica.Event;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.nio.file.Path;
@@ -15,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An in-process ensemble for tests. To clients, the servers look like real ones, but they exchange messages in
@@ -30,6 +28,7 @@ final class Ensemble implements AutoCloseable {
     private final PeerNetwork peers = new PeerNetwork(timeline);
     private final Faults faults;
     private final List<InProcessServer> servers = new ArrayList<>();
+    private final Sessions sessions;
     private final EnsembleThread thread;
 
     private Ensemble(EnsembleOptions options, Selector selector) {
@@ -41,6 +40,7 @@ final class Ensemble implements AutoCloseable {
                     new ServerId(id), options.seed() + id, disk, timeline, peers, faults, selector));
         }
         servers.forEach(peers::add);
+        sessions = new Sessions(servers, faults);
         thread = new EnsembleThread(timeline, selector, this::release);
     }
 
@@ -111,51 +111,27 @@ final class Ensemble implements AutoCloseable {
         if (leader == null) {
             throw new IllegalStateException("session " + session + " cannot expire: there is no leader");
         }
-        Integer timeoutMillis = leader.replica().tree().sessions().get(session);
-        InProcessServer connected = serverOf(session);
-        if (connected != null && !connected.isHolding()) {
-            connected.post(new Event.SessionTerminated(session));
-        } else if (timeoutMillis != null) {
-            if (connected != null) {
-                // That server cannot reach the leader, so it would not learn of the expiry.
-                drop(session);
-            }
-            leader.clients().resumeAndTerminate(session, timeoutMillis);
-        } else {
-            throw new IllegalArgumentException("there is no session " + session);
-        }
-        awaitThat("session " + session + " to expire", () -> !isKnown(session) && serverOf(session) == null);
-    }
-
-    private boolean isKnown(SessionId session) {
-        return servers.stream()
-                .anyMatch(server ->
-                        server.isServing() && server.replica().tree().sessions().get(session) != null);
+        sessions.terminate(session, leader);
+        awaitThat("session " + session + " to expire", () -> sessions.hasEnded(session));
     }
 
     /// Returns the number of the server that a session is connected to, or 0 if it is not connected.
     int serverOf(long session) {
-        return thread.get(() -> number(serverOf(new SessionId(session))));
-    }
-
-    private @Nullable InProcessServer serverOf(SessionId session) {
-        return servers.stream()
-                .filter(server -> server.clients().connection(session) != null)
-                .findFirst()
-                .orElse(null);
+        return thread.get(() -> number(sessions.serverOf(new SessionId(session))));
     }
 
     /// Closes the connection of a session. The session stays alive, so the client can reconnect.
     void drop(long session) {
-        thread.run(() -> drop(new SessionId(session)));
+        thread.run(() -> sessions.drop(new SessionId(session)));
     }
 
-    private void drop(SessionId session) {
-        servers.stream()
-                .flatMap(server -> Stream.ofNullable(server.clients().connection(session)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + session))
-                .drop();
+    /// Cuts off the client of a session from all servers until {@link #heal}.
+    void isolate(long session, Isolation how) {
+        thread.run(() -> {
+            // Completes the requests that were read before.
+            timeline.advance(0);
+            sessions.isolate(new SessionId(session), how);
+        });
     }
 
     // ---- faults
@@ -168,7 +144,7 @@ final class Ensemble implements AutoCloseable {
     void cut() {
         thread.run(() -> {
             faults.cut();
-            servers.forEach(server -> server.clients().onFaultsChanged());
+            servers.forEach(server -> server.clients().onCut());
         });
     }
 

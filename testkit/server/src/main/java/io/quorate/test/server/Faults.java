@@ -1,12 +1,17 @@
 package io.quorate.test.server;
 
+import io.quorate.model.SessionId;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /// The active faults of the client network and of the servers' disks.
 final class Faults {
     private final long seed;
     private final SplittableRandom random;
+    private final Map<SessionId, Isolated> isolatedSessions = new HashMap<>();
     private long delayNanos;
     private long reorderNanos;
     private long diskNanos;
@@ -18,6 +23,11 @@ final class Faults {
 
     /// The faults that are injected into one request.
     record RequestFaults(long delayNanos, boolean isLost, boolean losesReply) {}
+
+    /// A session whose client is cut off.
+    ///
+    /// @param timeoutMillis the session's timeout, which the servers forget when it expires
+    record Isolated(Isolation how, int timeoutMillis) {}
 
     Faults(long seed) {
         this.seed = seed;
@@ -72,6 +82,16 @@ final class Faults {
         cut = true;
     }
 
+    /// Returns null if the client of the session is not cut off.
+    @Nullable
+    Isolated isolated(SessionId session) {
+        return isolatedSessions.get(session);
+    }
+
+    void isolate(SessionId session, Isolated isolated) {
+        isolatedSessions.put(session, isolated);
+    }
+
     void loseReplies(double probability) {
         replyLoss = probability;
         wasRandom |= probability > 0;
@@ -95,6 +115,7 @@ final class Faults {
 
     void heal() {
         cut = false;
+        isolatedSessions.clear();
         losesWriteReply = false;
         delayNanos = 0;
         reorderNanos = 0;

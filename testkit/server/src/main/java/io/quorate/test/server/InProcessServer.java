@@ -213,7 +213,7 @@ final class InProcessServer {
 
     void onHealed() {
         diskQueue.flush();
-        clients.onFaultsChanged();
+        clients.onHealed();
     }
 
     /// Schedules a task, which is skipped if the server is killed before it is due.

@@ -1,0 +1,81 @@
+package io.quorate.test.server;
+
+import io.quorate.model.SessionId;
+import io.quorate.replica.Event;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the sessions of an ensemble on its servers, and injects the faults that hit one session.
+final class Sessions {
+    private final List<InProcessServer> servers;
+    private final Faults faults;
+
+    Sessions(List<InProcessServer> servers, Faults faults) {
+        this.servers = servers;
+        this.faults = faults;
+    }
+
+    /// Returns null if the session is not connected.
+    @Nullable
+    InProcessServer serverOf(SessionId session) {
+        return servers.stream()
+                .filter(server -> server.clients().connection(session) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Stream<ClientConnection> connections(SessionId session) {
+        return servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.clients().connection(session)));
+    }
+
+    /// Starts to end a session; {@link #hasEnded} tells when that is done.
+    void terminate(SessionId session, InProcessServer leader) {
+        Integer timeoutMillis = leader.replica().tree().sessions().get(session);
+        InProcessServer connected = serverOf(session);
+        if (connected != null && !connected.isHolding()) {
+            connected.post(new Event.SessionTerminated(session));
+        } else if (timeoutMillis != null) {
+            if (connected != null) {
+                // That server cannot reach the leader, so it would not learn of the expiry.
+                connections(session).toList().forEach(ClientConnection::abandon);
+            }
+            leader.clients().resumeAndTerminate(session, timeoutMillis);
+        } else {
+            throw new IllegalArgumentException("there is no session " + session);
+        }
+    }
+
+    boolean hasEnded(SessionId session) {
+        return serverOf(session) == null
+                && servers.stream()
+                        .filter(InProcessServer::isServing)
+                        .allMatch(server -> server.replica().tree().sessions().get(session) == null);
+    }
+
+    void drop(SessionId session) {
+        connections(session)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + session))
+                .drop();
+    }
+
+    /// Cuts off the client of a session until the faults are healed. Replaces an earlier isolation.
+    void isolate(SessionId session, Isolation how) {
+        faults.isolate(session, new Faults.Isolated(how, timeoutMillis(session)));
+        servers.forEach(server -> server.clients().isolate(session, how));
+    }
+
+    private int timeoutMillis(SessionId session) {
+        Stream<Integer> isolated = Stream.ofNullable(faults.isolated(session)).map(Faults.Isolated::timeoutMillis);
+        Stream<Integer> connected = connections(session).map(ClientConnection::timeoutMillis);
+        Stream<Integer> known = servers.stream()
+                .filter(InProcessServer::isRunning)
+                .flatMap(server ->
+                        Stream.ofNullable(server.replica().tree().sessions().get(session)));
+        return Stream.concat(isolated, Stream.concat(connected, known))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no session " + session));
+    }
+}

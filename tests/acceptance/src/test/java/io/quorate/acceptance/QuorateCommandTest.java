@@ -3,7 +3,6 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
@@ -90,7 +89,7 @@ final class QuorateCommandTest {
         assertThat(second.err()).contains("is already up");
         assertThat(Files.readString(log())).contains("Console: http://127.0.0.1:" + (port + 5900) + "/console/\n");
         leaderChangesAndAClientStays(port);
-        examplesGetTheirLocks(servers);
+        anExampleGetsItsLock(servers);
         String _ = testbed.quorate("shell", "--server", servers, "create", "/kept", "over-a-restart")
                 .succeeded();
         stop(up);
@@ -123,19 +122,11 @@ final class QuorateCommandTest {
         }
     }
 
-    private void examplesGetTheirLocks(String servers) {
-        Path examples = Archive.CHECKOUT.resolve("examples");
-        Command python = Programs.inPython(examples.resolve("lock.py").toString(), servers);
-        Command java = Flavor.withTestJvmFlags(Command.of(
-                Archive.JAVA,
-                "-cp",
-                System.getProperty("java.class.path"),
-                examples.resolve("Lock.java").toString(),
-                servers));
-        for (Command example : List.of(python, java)) {
-            assertThat(example.withInput("").in(testbed.directory()).run().succeeded())
-                    .contains("I have the lock.");
-        }
+    private void anExampleGetsItsLock(String servers) {
+        Command example =
+                Programs.inPython(Archive.CHECKOUT.resolve("examples/lock.py").toString(), servers);
+        assertThat(example.withInput("").in(testbed.directory()).run().succeeded())
+                .contains("Acquired the lock");
     }
 
     /// With `AOTMode=on`, the JVM exits if it cannot use the cache.

@@ -1,0 +1,31 @@
+package io.quorate.acceptance.examples;
+
+import io.quorate.acceptance.harness.Archive;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/// A client library. Each has the examples `Lock`, `Election` and `Registry`, which print the same lines.
+enum Library {
+    CURATOR,
+    KAZOO;
+
+    static final Path EXAMPLES = Archive.CHECKOUT.resolve("examples");
+
+    Path source(String example) {
+        return EXAMPLES.resolve(
+                switch (this) {
+                    case CURATOR -> example + ".java";
+                    case KAZOO -> example.toLowerCase(Locale.ROOT) + ".py";
+                });
+    }
+
+    /// The oldest Java that the comments of the examples allow.
+    int javaRelease() {
+        return 17;
+    }
+
+    /// The path of a znode of the lock or the election.
+    String path(String name) {
+        return (this == KAZOO ? "/examples/kazoo/" : "/examples/") + name;
+    }
+}

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,12 @@ public final class Client implements AutoCloseable {
     private final EventDispatcher events;
     private final Session session;
 
-    private Client(ClientSettings settings, @Nullable Dialer dialer, Consumer<WatchEvent> listener) {
+    private Client(ClientSettings settings, @Nullable Dialer dialer, EventDispatcher events) {
         this.settings = settings;
         this.chroot = settings.servers().chroot();
         this.calls = new CallQueue();
         this.watches = new WatchTable();
-        this.events = new EventDispatcher(listener);
+        this.events = events;
         this.session = new Session(settings, dialer, calls, watches, events);
     }
 
@@ -59,12 +60,34 @@ public final class Client implements AutoCloseable {
     ///
     /// @param listener receives the events of watches and of the connection, in order, on a thread of its own
     public static Client open(ClientSettings settings, Consumer<WatchEvent> listener) {
-        return new Client(settings, null, listener).started();
+        return new Client(settings, null, new EventDispatcher(listener)).started();
     }
 
     /// Like the other `open`, but `dialer` opens the connections.
     public static Client open(ClientSettings settings, Dialer dialer, Consumer<WatchEvent> listener) {
-        return new Client(settings, dialer, listener).started();
+        return new Client(settings, dialer, new EventDispatcher(listener)).started();
+    }
+
+    /// The listener runs on the thread that reads, and must not block.
+    static Client openInline(ClientSettings settings, Consumer<WatchEvent> listener) {
+        return new Client(settings, null, EventDispatcher.inline(listener)).started();
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /// Sends a request as it is, without a timeout.
+    void send(Request request, BiConsumer<@Nullable Response, @Nullable Throwable> onReply) {
+        Call call = Call.of(request, request.path());
+        // Before the call is queued, so that the handler runs on the thread that reads.
+        var unused = call.answer().whenComplete(onReply);
+        calls.add(call);
+    }
+
+    /// Keeps the watches of a path from being restored on the next connection.
+    void forgetWatches(String path) {
+        var unused = watches.remove(WatchKind.ANY, path);
     }
 
     private Client started() {

@@ -21,15 +21,30 @@ final class EventDispatcher {
 
     private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(MAX_QUEUED_EVENTS);
     private final Consumer<WatchEvent> listener;
+    private final boolean inline;
     private volatile boolean ended;
 
     EventDispatcher(Consumer<WatchEvent> listener) {
-        this.listener = listener;
+        this(listener, false);
         Thread.ofPlatform().daemon().name("client-events").start(this::run);
     }
 
+    private EventDispatcher(Consumer<WatchEvent> listener, boolean inline) {
+        this.listener = listener;
+        this.inline = inline;
+    }
+
+    /// For a listener that never blocks. It runs on the thread that reads, so events and replies keep their order.
+    static EventDispatcher inline(Consumer<WatchEvent> listener) {
+        return new EventDispatcher(listener, true);
+    }
+
     void add(WatchEvent event) {
-        put(new Item.Event(event));
+        if (inline) {
+            listener.accept(event);
+        } else {
+            put(new Item.Event(event));
+        }
     }
 
     /// Ends the thread after all events so far.

@@ -47,6 +47,7 @@ final class Session {
     // Written by the session's thread only.
     private volatile SessionId id = SessionId.NONE;
     private volatile int timeoutMillis;
+    private volatile long handshakeNanos;
     private byte[] password = new byte[16];
     private long lastHeardNanos = System.nanoTime();
 
@@ -82,6 +83,11 @@ final class Session {
 
     int timeoutMillis() {
         return timeoutMillis;
+    }
+
+    /// A time just before the last handshake was sent.
+    long handshakeNanos() {
+        return handshakeNanos;
     }
 
     ConnectionState state() {
@@ -126,6 +132,19 @@ final class Session {
 
     boolean allServersDown() {
         return servers.allDown();
+    }
+
+    /// Leaves the current server for the next one. Does not block.
+    void reconnect() {
+        lock.lock();
+        try {
+            if (connection != null) {
+                // Closing a TLS connection waits for a blocked write.
+                Thread.ofPlatform().daemon().name("client-reconnect").start(connection::close);
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// From now on the client does not reconnect.
@@ -222,6 +241,7 @@ final class Session {
                         settings.readOnlyAllowed()),
                 out);
         out.endBuffer(begin);
+        handshakeNanos = System.nanoTime();
         opened.send(out);
         ConnectResponse response = ClientCodec.readConnectResponse(opened.receive());
         if (response.timeoutMillis() <= 0) {

@@ -1,4 +1,5 @@
-/// A small client without dependencies: sessions, reconnects, watches, chroot.
+/// A small client without dependencies. {@link io.quorate.client.Coordinator} has locks, elections and a registry;
+/// {@link io.quorate.client.Client} has the plain requests, with sessions, reconnects, watches and a chroot.
 ///
 /// Relies on the codecs of {@link io.quorate.protocol.client}. A session has one thread that connects and reads,
 /// one that writes, and one for the listener. Promises that requests take effect and are answered in the order of

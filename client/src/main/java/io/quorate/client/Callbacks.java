@@ -1,0 +1,74 @@
+package io.quorate.client;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the callbacks of an application. Each running one has a thread, so one that blocks delays no other.
+final class Callbacks {
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("coordinator-callback").factory());
+
+    /// The callbacks for lost leases that have not returned, each with its thread once it runs.
+    private final Set<LossCallback> losses = ConcurrentHashMap.newKeySet();
+
+    private final class LossCallback implements Runnable {
+        private final Runnable callback;
+        private final CompletableFuture<Void> returned = new CompletableFuture<>();
+        private volatile @Nullable Thread thread;
+
+        LossCallback(Runnable callback) {
+            this.callback = callback;
+        }
+
+        @Override
+        public void run() {
+            thread = Thread.currentThread();
+            try {
+                callback.run();
+            } finally {
+                losses.remove(this);
+                returned.complete(null);
+            }
+        }
+    }
+
+    /// An exception goes to the thread's handler for uncaught ones.
+    void run(Runnable callback) {
+        try {
+            threads.execute(callback);
+        } catch (RejectedExecutionException ignored) {
+            // The callback was added after the coordinator was closed.
+            Thread.ofPlatform().daemon().name("coordinator-callback").start(callback);
+        }
+    }
+
+    void runForLoss(Runnable callback) {
+        LossCallback loss = new LossCallback(callback);
+        losses.add(loss);
+        run(loss);
+    }
+
+    /// Waits for the callbacks of lost leases, except for the one that calls this.
+    void close(long waitNanos) {
+        threads.shutdown();
+        CompletableFuture<?> all = CompletableFuture.allOf(losses.stream()
+                .filter(loss -> !Thread.currentThread().equals(loss.thread))
+                .map(loss -> loss.returned)
+                .toArray(CompletableFuture<?>[]::new));
+        try {
+            all.get(waitNanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException ignored) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException ignored) {
+            // A holder gets no more time than after any other loss.
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.quorate.client;
+
+import io.quorate.model.Acl;
+import io.quorate.recipe.LockKind;
+import io.quorate.recipe.Recipes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Locks, elections and a service registry on ZooKeeper or Quorate. Their znodes are those of Apache Curator, so
+/// applications of both kinds exclude and see each other.
+///
+/// ```java
+/// try (Coordinator c = Coordinator.connect("zk1:2181,zk2:2181/app");
+///         Lease lease = c.lock("/locks/report").acquire(Duration.ofSeconds(5))) {
+///     lease.onLost(report::stop);
+///     lease.guard().setData("/report", report.compute());
+/// }
+/// ```
+///
+/// A coordinator outlives its sessions. When one ends, its leases are lost; waiters queue again, registrations come
+/// back, and views continue. Use one coordinator for a process; it and all that it returns are thread-safe.
+///
+/// Paths are relative to the chroot. Missing parents are created, the chroot too. An invalid path causes an
+/// `IllegalArgumentException`, an error of the servers a {@link RequestException}, and a call that needs the servers
+/// after {@link #close} an `IllegalStateException`.
+public final class Coordinator implements AutoCloseable {
+    private final RecipeCalls calls;
+
+    private Coordinator(RecipeCalls calls) {
+        this.calls = calls;
+    }
+
+    /// Connects with a session timeout of 30 seconds.
+    ///
+    /// @param servers such as `zk1:2181,zk2:2181/app`
+    /// @throws RequestException if no server answers within 30 seconds
+    public static Coordinator connect(String servers) throws InterruptedException {
+        return builder(servers).connect();
+    }
+
+    /// For a coordinator with other settings.
+    public static Builder builder(String servers) {
+        return builder(ClientSettings.of(ConnectString.parse(servers)));
+    }
+
+    /// For a coordinator with TLS or SASL. It never uses a read-only server.
+    public static Builder builder(ClientSettings settings) {
+        return new Builder(settings);
+    }
+
+    /// An exclusive lock, as Curator's `InterProcessMutex`.
+    public Lock lock(String path) {
+        return new Lock(calls, below(path), LockKind.MUTEX);
+    }
+
+    /// A lock that many can share, as Curator's `InterProcessReadWriteLock`.
+    public ReadWriteLock readWriteLock(String path) {
+        return new ReadWriteLock(
+                new Lock(calls, below(path), LockKind.READ), new Lock(calls, below(path), LockKind.WRITE));
+    }
+
+    /// An election, as Curator's `LeaderLatch`.
+    public Election election(String path) {
+        return new Election(calls, below(path));
+    }
+
+    /// A registry, as Curator's `ServiceDiscovery` with this base path.
+    public Registry registry(String path) {
+        return new Registry(calls, calls.outward(path));
+    }
+
+    private String below(String path) {
+        if (path.equals("/")) {
+            throw new IllegalArgumentException("/ cannot be a lock or an election; name a znode below it");
+        }
+        return calls.outward(path);
+    }
+
+    /// The id of the current session, for logs and for the faults of the test kit. It is 0 while a new session is
+    /// being opened.
+    public long sessionId() {
+        Client client = calls.runner.client();
+        return client.state().isFinal() ? 0 : client.sessionId().value();
+    }
+
+    /// The timeout that the servers have granted.
+    public Duration sessionTimeout() {
+        return Duration.ofMillis(calls.runner.client().sessionTimeoutMillis());
+    }
+
+    /// Ends the session, and with it all leases, registrations and views. Leases that are still open are lost: their
+    /// callbacks get up to a sixth of the session timeout before others can have the locks.
+    @Override
+    public void close() {
+        calls.runner.stop();
+        calls.callbacks.close(calls.runner.call(Recipes::marginNanos));
+        calls.runner.client().close();
+    }
+
+    /// The settings of a coordinator. Not thread-safe.
+    public static final class Builder {
+        private final List<RecipeRunner.Credentials> credentials = new ArrayList<>();
+        private ClientSettings settings;
+        private List<Acl> acl = Acl.OPEN;
+        private long connectTimeoutMillis;
+
+        private Builder(ClientSettings settings) {
+            this.settings = settings;
+            this.connectTimeoutMillis = settings.requestTimeoutMillis();
+        }
+
+        /// How long the locks and registrations of a dead process remain. The servers limit it, by default to
+        /// between 4 and 40 seconds.
+        public Builder sessionTimeout(Duration timeout) {
+            settings = settings.withSessionTimeout(Duration.ofMillis(positiveMillis(timeout)));
+            return this;
+        }
+
+        /// How long {@link #connect} waits; by default the request timeout of the settings.
+        public Builder connectTimeout(Duration timeout) {
+            connectTimeoutMillis = positiveMillis(timeout);
+            return this;
+        }
+
+        /// Adds an identity to each session, such as `user:password` in the scheme `digest`.
+        public Builder auth(String scheme, byte[] secret) {
+            credentials.add(new RecipeRunner.Credentials(scheme, secret.clone()));
+            return this;
+        }
+
+        /// The ACL of all znodes that the coordinator creates; by default they are open. It must allow this
+        /// coordinator to read, create and delete.
+        public Builder acl(List<Acl> entries) {
+            if (entries.isEmpty()) {
+                throw new IllegalArgumentException("an ACL needs at least one entry");
+            }
+            acl = List.copyOf(entries);
+            return this;
+        }
+
+        /// Waits for the first session.
+        ///
+        /// @throws RequestException if no server answers in time, or if the credentials are rejected
+        public Coordinator connect() throws InterruptedException {
+            RecipeRunner runner = new RecipeRunner(settings, credentials, acl);
+            Coordinator coordinator = new Coordinator(new RecipeCalls(runner, settings));
+            try {
+                runner.connect(connectTimeoutMillis);
+                return coordinator;
+            } catch (InterruptedException | RuntimeException e) {
+                coordinator.close();
+                throw e;
+            }
+        }
+
+        private static long positiveMillis(Duration timeout) {
+            long millis = TimeUnit.MILLISECONDS.convert(timeout);
+            if (millis <= 0) {
+                throw new IllegalArgumentException("a timeout must be at least 1 ms, not " + timeout);
+            }
+            return millis;
+        }
+    }
+}

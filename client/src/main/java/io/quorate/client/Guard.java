@@ -1,0 +1,48 @@
+package io.quorate.client;
+
+import io.quorate.recipe.Contender;
+import io.quorate.recipe.GuardedRequest;
+import java.util.Optional;
+
+/// Reads and writes znodes for the holder of a {@link Lease}. The servers check the holder's znode in the same txn
+/// as each write, so no write of a former holder follows one of the next, however long a process was paused.
+///
+/// A write whose reply is lost is repeated. All methods throw a {@link LeaseLostException} once the lease has ended,
+/// and a {@link RequestException} for an error of the servers, such as a missing znode or parent.
+public final class Guard {
+    private static final byte[] NO_DATA = new byte[0];
+
+    private final RecipeCalls calls;
+    private final Contender holder;
+
+    Guard(RecipeCalls calls, Contender holder) {
+        this.calls = calls;
+        this.holder = holder;
+    }
+
+    /// The data of a znode, with all writes of earlier holders. Empty if there is no such znode.
+    public Optional<byte[]> getData(String path) throws InterruptedException {
+        return request(GuardedRequest.Kind.GET_DATA, path, NO_DATA);
+    }
+
+    /// Creates a persistent znode below an existing parent.
+    public void create(String path, byte[] data) throws InterruptedException {
+        request(GuardedRequest.Kind.CREATE, path, data.clone());
+    }
+
+    /// Replaces the data of an existing znode.
+    public void setData(String path, byte[] data) throws InterruptedException {
+        request(GuardedRequest.Kind.SET_DATA, path, data.clone());
+    }
+
+    /// Deletes a znode that has no children.
+    public void delete(String path) throws InterruptedException {
+        request(GuardedRequest.Kind.DELETE, path, NO_DATA);
+    }
+
+    private Optional<byte[]> request(GuardedRequest.Kind kind, String path, byte[] data) throws InterruptedException {
+        String outward = calls.outward(path);
+        GuardedRequest request = calls.runner.call(recipes -> recipes.guard(holder, kind, outward, data));
+        return calls.await(request, outward);
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.client;
+
+import io.quorate.recipe.Mirror;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A local copy of something on the servers that keeps itself up to date. It always has a value: without a
+/// connection, the last one.
+///
+/// @param <T> the immutable value
+public final class View<T> implements AutoCloseable {
+    private record State<T>(T value, boolean stale) {}
+
+    private final RecipeCalls calls;
+    private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+    private volatile State<T> state;
+    private volatile boolean closed;
+    private volatile Runnable leave = () -> {};
+
+    private View(RecipeCalls calls, T empty) {
+        this.calls = calls;
+        this.state = new State<>(empty, true);
+    }
+
+    /// Waits for the first value.
+    static <C, T> View<T> open(
+            RecipeCalls calls,
+            String path,
+            boolean bridgesOutages,
+            BiFunction<String, byte @Nullable [], @Nullable C> decoder,
+            Function<List<C>, T> valueOf)
+            throws InterruptedException {
+        View<T> view = new View<>(calls, valueOf.apply(List.of()));
+        Mirror.Listener<C> listener = new Mirror.Listener<>() {
+            @Override
+            public @Nullable C decode(String name, byte @Nullable [] data) {
+                return decoder.apply(name, data);
+            }
+
+            @Override
+            public void onChange(List<C> children, boolean stale) {
+                view.show(new State<>(valueOf.apply(children), stale));
+            }
+        };
+        Mirror<C> mirror = calls.runner.call(recipes -> recipes.mirror(path, bridgesOutages, listener));
+        view.leave = mirror::cancel;
+        calls.await(mirror, path);
+        return view;
+    }
+
+    /// The current value. This asks no server and never blocks.
+    public T get() {
+        return state.value();
+    }
+
+    /// Whether the value may be out of date: there is no connection, the server has been silent for a sixth of the
+    /// session timeout, the view is catching up after a reconnect, or it is closed.
+    public boolean isStale() {
+        return state.stale();
+    }
+
+    /// Calls `listener` with the current value, and again when the value or {@link #isStale} changes. The calls are
+    /// made on another thread, one at a time. A slow listener skips values, but always gets the last one.
+    public void onChange(Consumer<? super T> listener) {
+        Subscriber subscriber = new Subscriber(Objects.requireNonNull(listener, "listener"));
+        subscribers.add(subscriber);
+        subscriber.wake();
+    }
+
+    /// Stops following the servers. Listeners are not called any more, though a call may still be running.
+    @Override
+    public void close() {
+        closed = true;
+        calls.runner.run(leave);
+    }
+
+    private void show(State<T> next) {
+        if (!next.equals(state)) {
+            state = next;
+            subscribers.forEach(Subscriber::wake);
+        }
+    }
+
+    private final class Subscriber implements Runnable {
+        private final Consumer<? super T> listener;
+        private final AtomicBoolean running = new AtomicBoolean();
+        private volatile boolean due;
+
+        Subscriber(Consumer<? super T> listener) {
+            this.listener = listener;
+        }
+
+        void wake() {
+            due = true;
+            if (!closed && running.compareAndSet(false, true)) {
+                calls.callbacks.run(this);
+            }
+        }
+
+        @Override
+        public void run() {
+            try {
+                while (due && !closed) {
+                    due = false;
+                    listener.accept(get());
+                }
+            } finally {
+                running.set(false);
+                if (due) {
+                    wake();
+                }
+            }
+        }
+    }
+}

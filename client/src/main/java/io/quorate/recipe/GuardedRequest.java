@@ -1,0 +1,137 @@
+package io.quorate.recipe;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A request of a lock's holder. A write is a multi that first checks the holder's znode, so the servers reject it
+/// once another contender can have the lock. It is repeated after a lost reply while the lease lasts.
+///
+/// The result is the data of the znode for a read that has found it, and otherwise empty.
+public final class GuardedRequest extends Recipe<Optional<byte[]>> {
+    public enum Kind {
+        GET_DATA,
+        CREATE,
+        SET_DATA,
+        DELETE
+    }
+
+    /// A server closes the connection on a request beyond its limit, which is a little more than this by default.
+    private static final int MAX_REPEATED_BYTES = 1_000_000;
+
+    private final Contender holder;
+    private final Kind kind;
+    private final String path;
+    private final byte[] data;
+
+    /// The writes that were sent and may have been carried out.
+    private int attempts;
+
+    GuardedRequest(Contender holder, Kind kind, String path, byte[] data) {
+        super(holder.link);
+        this.holder = holder;
+        this.kind = kind;
+        this.path = path;
+        this.data = data;
+    }
+
+    void begin() {
+        if (holder.remainingNanos() > 0) {
+            holder.guarded.add(this);
+            start();
+        } else {
+            onLeaseEnded();
+        }
+    }
+
+    @Override
+    public void cancel() {
+        holder.guarded.remove(this);
+        finish();
+    }
+
+    @Override
+    String path() {
+        return path;
+    }
+
+    @Override
+    void advance() {
+        if (holder.remainingNanos() <= 0) {
+            return;
+        }
+        switch (kind) {
+            case GET_DATA -> send(Requests.getData(path), this::onData);
+            case CREATE -> write(Requests.create(path, data, link.acl, Requests.PERSISTENT));
+            case SET_DATA -> write(new Request.SetData(path, data, Requests.ANY_VERSION));
+            case DELETE -> write(Requests.delete(path));
+        }
+    }
+
+    private void onData(Reply reply) {
+        if (holder.remainingNanos() <= 0) {
+            return;
+        }
+        if (reply.body() instanceof Response.Data found) {
+            succeed(Optional.of(Objects.requireNonNullElse(found.data(), new byte[0])));
+        } else if (reply.is(ErrorCode.NO_NODE)) {
+            succeed(Optional.empty());
+        } else if (!reply.isTemporary()) {
+            fail(reply.code(), null);
+        }
+    }
+
+    private void write(Request write) {
+        attempts++;
+        send(Requests.multi(Requests.check(holder.znode()), write), reply -> {
+            if (reply.isOk()) {
+                succeed(Optional.empty());
+            } else if (!reply.isTemporary()) {
+                attempts--;
+                onRejected(reply);
+            } else if (data.length > MAX_REPEATED_BYTES) {
+                fail(
+                        reply.code(),
+                        "the data has " + data.length + " bytes, which may exceed the servers' jute.maxbuffer");
+            }
+        });
+    }
+
+    private void onRejected(Reply reply) {
+        if (reply.failedOperation() == 0 && reply.is(ErrorCode.NO_NODE)) {
+            holder.lose(Contender.End.ZNODE_DELETED);
+        } else if (attempts > 0 && kind == Kind.DELETE && reply.is(ErrorCode.NO_NODE)) {
+            succeed(Optional.empty());
+        } else if (attempts > 0 && kind == Kind.CREATE && reply.is(ErrorCode.NODE_EXISTS)) {
+            send(Requests.getData(path), existing -> {
+                if (existing.body() instanceof Response.Data found && Arrays.equals(found.data(), data)) {
+                    succeed(Optional.empty());
+                } else if (!existing.isTemporary()) {
+                    fail(reply.code(), null);
+                }
+            });
+        } else {
+            fail(reply.code(), null);
+        }
+    }
+
+    void onLeaseEnded() {
+        fail(
+                RecipeFailure.LEASE_ENDED,
+                attempts > 0 ? "it may have been carried out before another holder began" : null);
+    }
+
+    private void succeed(Optional<byte[]> found) {
+        cancel();
+        result.complete(found);
+    }
+
+    private void fail(int code, @Nullable String detail) {
+        cancel();
+        result.completeExceptionally(new RecipeFailure(code, path, detail));
+    }
+}

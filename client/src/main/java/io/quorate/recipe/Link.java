@@ -1,0 +1,124 @@
+package io.quorate.recipe;
+
+import io.quorate.model.Acl;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.client.Request;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// What all recipes share, across connections and sessions: the state of the connection, the clock of the leases,
+/// and the routes of events.
+final class Link {
+    final Environment environment;
+    final SessionClock clock;
+    final List<Acl> acl;
+    final String chroot;
+
+    /// All that have not finished, in the order of their start.
+    final Set<Recipe<?>> recipes = new LinkedHashSet<>();
+
+    /// The contenders that have a lease.
+    final Set<Contender> holders = new LinkedHashSet<>();
+
+    private final Map<String, List<Recipe<?>>> watchers = new HashMap<>();
+
+    SessionId session = SessionId.NONE;
+    boolean connected;
+    boolean closed;
+
+    /// The heartbeats since the last reply from a server.
+    int silentHeartbeats;
+
+    private final String idPrefix;
+    private long ids;
+
+    Link(Environment environment, String chroot, List<Acl> acl, long randomId) {
+        this.environment = environment;
+        this.clock = new SessionClock(environment.nanoTime());
+        this.chroot = chroot;
+        this.acl = List.copyOf(acl);
+        this.idPrefix = "_c_" + HexFormat.of().toHexDigits(randomId);
+    }
+
+    long now() {
+        return environment.nanoTime();
+    }
+
+    /// The beginning of a name, by which a znode is found after a lost reply. It has no hyphens, as Go clients
+    /// split names at them.
+    String newId() {
+        return idPrefix + HexFormat.of().toHexDigits(++ids);
+    }
+
+    /// Whether the server has not answered for a sixth of the session timeout.
+    boolean isSilent() {
+        return silentHeartbeats >= 2;
+    }
+
+    /// Each committed write extends the leases.
+    void send(Request request, Consumer<Reply> onReply) {
+        boolean isWrite = request instanceof Request.Write;
+        long provableNanos = isWrite ? clock.provableAt(now()) : 0;
+        environment.send(request, reply -> {
+            if (closed) {
+                return;
+            }
+            if (isWrite && reply.isOk()) {
+                // A lease that has ended stays ended.
+                endOverdueLeases();
+                clock.onCommitted(provableNanos);
+            }
+            boolean wasSilent = isSilent();
+            if (!reply.isTemporary()) {
+                silentHeartbeats = 0;
+            }
+            onReply.accept(reply);
+            if (wasSilent && !isSilent()) {
+                tellAll(Recipe::onContactChanged);
+            }
+        });
+    }
+
+    void endOverdueLeases() {
+        if (!holders.isEmpty() && clock.remainingNanos(now()) <= 0) {
+            List.copyOf(holders).forEach(holder -> holder.lose(Contender.End.TIMED_OUT));
+        }
+    }
+
+    void tellAll(Consumer<Recipe<?>> news) {
+        for (Recipe<?> recipe : List.copyOf(recipes)) {
+            if (recipes.contains(recipe)) {
+                news.accept(recipe);
+            }
+        }
+    }
+
+    /// Passes `recipe` the events of this znode and of its children.
+    void route(String path, Recipe<?> recipe) {
+        List<Recipe<?>> routed = watchers.computeIfAbsent(path, ignored -> new ArrayList<>(1));
+        if (!routed.contains(recipe)) {
+            routed.add(recipe);
+        }
+    }
+
+    void unroute(String path, Recipe<?> recipe) {
+        List<Recipe<?>> routed = watchers.get(path);
+        if (routed != null && routed.remove(recipe) && routed.isEmpty()) {
+            watchers.remove(path);
+        }
+    }
+
+    List<Recipe<?>> routedTo(String path) {
+        return List.copyOf(watchers.getOrDefault(path, List.of()));
+    }
+
+    boolean hasRoutes() {
+        return !watchers.isEmpty();
+    }
+}

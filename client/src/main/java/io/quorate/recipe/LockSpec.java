@@ -1,0 +1,8 @@
+package io.quorate.recipe;
+
+/// A lock as one contender asks for it.
+///
+/// @param owner the data of the contender's znodes
+/// @param visibleToKazoo whether there is a second znode with kazoo's name: no name is understood by both kazoo and
+///     Curator. Missing parents are then persistent, as kazoo fails if they disappear.
+public record LockSpec(String path, LockKind kind, String owner, boolean visibleToKazoo) {}

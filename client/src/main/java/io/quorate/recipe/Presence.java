@@ -1,0 +1,206 @@
+package io.quorate.recipe;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.EventType;
+import io.quorate.model.Stat;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Keeps an ephemeral znode in existence, in each new session and after somebody deletes it. The result is there
+/// once it exists.
+///
+/// At first it replaces a znode of any other session, which is taken for that of the process before a restart.
+/// Later it replaces only its own, and otherwise waits: two processes with one name must not displace each other for
+/// ever. A replacement is one txn, so readers never miss the znode.
+public final class Presence extends Recipe<Void> {
+    private enum Next {
+        CREATE,
+        INSPECT,
+        REPLACE,
+        UPDATE,
+        DELETE,
+        NOTHING
+    }
+
+    private final String path;
+    private final byte[] data;
+    private final MissingParents parents = new MissingParents(this, true, this::onFailure);
+    private final CompletableFuture<Void> removed = new CompletableFuture<>();
+
+    /// The sessions in which this presence may have created the znode.
+    private final Set<Long> sessions = new HashSet<>();
+
+    private Next next = Next.CREATE;
+    private boolean isOwner;
+    private boolean leaving;
+
+    Presence(Link link, String path, byte[] data) {
+        super(link);
+        this.path = path;
+        this.data = data;
+    }
+
+    /// Takes the place of an earlier presence at the same path.
+    void begin() {
+        for (Recipe<?> other : link.routedTo(path)) {
+            if (other instanceof Presence earlier) {
+                sessions.addAll(earlier.sessions);
+                earlier.result.complete(null);
+                earlier.end();
+            }
+        }
+        link.route(path, this);
+        start();
+    }
+
+    /// Deletes the znode, unless another process has taken it over.
+    ///
+    /// @return completes when that is done, or has to wait for another connection
+    public CompletableFuture<Void> leave() {
+        if (!leaving) {
+            leaving = true;
+            next = isOwner && next == Next.NOTHING ? Next.DELETE : Next.INSPECT;
+            if (sessions.isEmpty()) {
+                end();
+            }
+            onContactChanged();
+            step();
+        }
+        return removed;
+    }
+
+    @Override
+    public void cancel() {
+        var unused = leave();
+    }
+
+    @Override
+    String path() {
+        return path;
+    }
+
+    @Override
+    void advance() {
+        if (!parents.isEmpty() && !leaving) {
+            parents.createNext();
+            return;
+        }
+        Next now = leaving && next != Next.DELETE ? Next.INSPECT : next;
+        // Only an inspection sets the watch, so one follows each write.
+        next = now == Next.NOTHING ? now : Next.INSPECT;
+        switch (now) {
+            case CREATE -> write(create());
+            case REPLACE -> write(Requests.multi(Requests.delete(path), create()));
+            case UPDATE -> write(new Request.SetData(path, data, Requests.ANY_VERSION));
+            case DELETE -> send(Requests.delete(path), this::endUnlessTemporary);
+            case INSPECT -> inspect();
+            case NOTHING -> {}
+        }
+    }
+
+    private Request create() {
+        return Requests.create(path, data, link.acl, Requests.EPHEMERAL);
+    }
+
+    private void write(Request write) {
+        sessions.add(link.session.value());
+        send(write, reply -> {
+            if (reply.isOk()) {
+                result.complete(null);
+            } else if (reply.is(ErrorCode.NO_NODE)) {
+                parents.add(Requests.parent(path));
+            } else if (!reply.is(ErrorCode.NODE_EXISTS) && !reply.isTemporary()) {
+                onFailure(new RecipeFailure(reply.code(), path, null));
+            }
+        });
+    }
+
+    private void inspect() {
+        if (!leaving) {
+            send(Requests.getDataAndWatch(path), this::onZnode);
+            return;
+        }
+        // The server of a new connection may not have applied a create yet.
+        send(Requests.emptyWrite(path), barrier -> {
+            if (!barrier.isTemporary()) {
+                send(Requests.exists(path), reply -> {
+                    if (reply.body() instanceof Response.StatOnly(Stat stat)
+                            && sessions.contains(stat.ephemeralOwner())) {
+                        next = Next.DELETE;
+                    } else {
+                        endUnlessTemporary(reply);
+                    }
+                });
+            }
+        });
+    }
+
+    private void onZnode(Reply reply) {
+        isOwner = false;
+        if (reply.body() instanceof Response.Data found) {
+            long owner = found.stat().ephemeralOwner();
+            if (owner != link.session.value()) {
+                next = !result.isDone() || sessions.contains(owner) ? Next.REPLACE : Next.NOTHING;
+            } else if (!result.isDone() && !Arrays.equals(found.data(), data)) {
+                next = Next.UPDATE;
+            } else {
+                next = Next.NOTHING;
+                isOwner = true;
+                sessions.retainAll(Set.of(owner));
+                result.complete(null);
+            }
+        } else if (reply.is(ErrorCode.NO_NODE)) {
+            next = Next.CREATE;
+        } else if (!reply.isTemporary()) {
+            onFailure(new RecipeFailure(reply.code(), path, null));
+        }
+    }
+
+    /// Before the first success the caller gets the failure. Later there is no caller, so keep trying.
+    private void onFailure(RecipeFailure failure) {
+        if (result.completeExceptionally(failure)) {
+            cancel();
+        } else {
+            pause(link.clock.heartbeatNanos());
+        }
+    }
+
+    @Override
+    void onEvent(EventType type, String changed) {
+        next = Next.INSPECT;
+    }
+
+    @Override
+    void onConnected() {
+        next = Next.INSPECT;
+    }
+
+    @Override
+    void onContactChanged() {
+        if (leaving && (!link.connected || link.isSilent())) {
+            removed.complete(null);
+        }
+    }
+
+    @Override
+    void onClosed() {
+        super.onClosed();
+        end();
+    }
+
+    private void endUnlessTemporary(Reply reply) {
+        if (!reply.isTemporary()) {
+            end();
+        }
+    }
+
+    private void end() {
+        finish();
+        link.unroute(path, this);
+        removed.complete(null);
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorate.recipe;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the names in the queue of a lock: any prefix, the mark of a kind, and ten digits. Contenders of all kinds
+/// and libraries wait in the order of the numbers.
+public final class QueueNames {
+    static final String KAZOO_WRITE = "__lock__";
+    static final String KAZOO_READ = "__rlock__";
+
+    private static final int DIGITS = 10;
+
+    private static final List<String> SHARED = List.of(LockKind.READ.curatorMark, KAZOO_READ);
+    private static final List<String> EXCLUSIVE =
+            List.of(LockKind.MUTEX.curatorMark, LockKind.LATCH.curatorMark, LockKind.WRITE.curatorMark, KAZOO_WRITE);
+
+    private QueueNames() {}
+
+    /// The place in the queue, or -1 for a znode that is no contender.
+    public static long number(String name) {
+        if (!hasMark(name, EXCLUSIVE) && !hasMark(name, SHARED)) {
+            return -1;
+        }
+        long number = 0;
+        for (int i = name.length() - DIGITS; i < name.length(); i++) {
+            int digit = name.charAt(i) - '0';
+            if (digit < 0 || digit > 9) {
+                return -1;
+            }
+            number = number * 10 + digit;
+        }
+        return number;
+    }
+
+    /// The nearest contender before `number` that excludes it, or null.
+    static @Nullable String blocker(List<String> names, long number, boolean shared) {
+        String blocker = null;
+        long nearest = -1;
+        for (String name : names) {
+            long other = number(name);
+            if (other < number && other > nearest && !(shared && hasMark(name, SHARED))) {
+                blocker = name;
+                nearest = other;
+            }
+        }
+        return blocker;
+    }
+
+    /// The contender with the lowest number, or null.
+    static @Nullable String first(List<String> names) {
+        return names.stream()
+                .filter(name -> number(name) >= 0)
+                .min(Comparator.comparingLong(QueueNames::number))
+                .orElse(null);
+    }
+
+    static List<String> withId(List<String> names, String id) {
+        List<String> found = new ArrayList<>(2);
+        for (String name : names) {
+            if (name.startsWith(id)) {
+                found.add(name);
+            }
+        }
+        found.sort(Comparator.comparingLong(QueueNames::number));
+        return found;
+    }
+
+    private static boolean hasMark(String name, List<String> marks) {
+        for (int i = 0; i < marks.size(); i++) {
+            String mark = marks.get(i);
+            if (name.startsWith(mark, name.length() - DIGITS - mark.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

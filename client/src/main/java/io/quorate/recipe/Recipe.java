@@ -1,0 +1,108 @@
+package io.quorate.recipe;
+
+import io.quorate.model.EventType;
+import io.quorate.protocol.client.Request;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// A task that takes several requests and survives the loss of connections. A subclass keeps what it knows in
+/// fields, and {@link #advance} sends what that calls for. So a retry is only another call of `advance`.
+///
+/// @param <T> the result
+public abstract class Recipe<T> {
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    final Link link;
+    final CompletableFuture<T> result = new CompletableFuture<>();
+
+    private int inFlight;
+    private long pauseNanos;
+    private boolean paused;
+    private boolean finished;
+
+    Recipe(Link link) {
+        this.link = link;
+    }
+
+    /// Fails with a {@link RecipeFailure}.
+    public final CompletableFuture<T> result() {
+        return result;
+    }
+
+    /// The caller does not wait for the result any more. A request in flight may still be carried out.
+    public void cancel() {
+        finish();
+    }
+
+    /// Called when there is a connection and no request of this recipe is in flight.
+    abstract void advance();
+
+    abstract String path();
+
+    /// Changes of the state may have been missed.
+    void onConnected() {}
+
+    /// The connection was lost, or the server has become silent or answers again.
+    void onContactChanged() {}
+
+    void onSessionEnded() {}
+
+    void onEvent(EventType type, String changed) {}
+
+    /// The recipes are closed; no more requests are sent.
+    void onClosed() {
+        result.completeExceptionally(new RecipeFailure(RecipeFailure.CLOSED, path(), null));
+        finish();
+    }
+
+    final void start() {
+        if (link.closed) {
+            onClosed();
+        } else {
+            link.recipes.add(this);
+            step();
+        }
+    }
+
+    final void step() {
+        if (!finished && !paused && inFlight == 0 && link.connected) {
+            advance();
+        }
+    }
+
+    final void resume() {
+        paused = false;
+        pauseNanos = 0;
+        step();
+    }
+
+    /// Replies that are still to come are ignored.
+    final void finish() {
+        finished = true;
+        link.recipes.remove(this);
+    }
+
+    /// For the handler of a reply: delays the next step.
+    final void pause(long nanos) {
+        pauseNanos = Math.max(pauseNanos, nanos);
+    }
+
+    /// The next step follows the last reply.
+    final void send(Request request, Consumer<Reply> onReply) {
+        inFlight++;
+        link.send(request, reply -> {
+            if (!finished) {
+                onReply.accept(reply);
+            }
+            if (reply.isTemporary()) {
+                pause(RETRY_NANOS);
+            }
+            if (--inFlight == 0 && pauseNanos > 0 && !finished) {
+                paused = true;
+                link.environment.schedule(pauseNanos, this::resume);
+            }
+            step();
+        });
+    }
+}

@@ -1,0 +1,47 @@
+package io.quorate.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/// With a timeout of 12 s, a lease lasts 10 s, and a follower may keep a request from the leader for 3 s.
+final class SessionClockTest {
+    private final SessionClock clock = new SessionClock(0);
+
+    SessionClockTest() {
+        clock.onHandshake(at(1), 12_000);
+    }
+
+    private static long at(int seconds) {
+        return TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    @Test
+    void onlyACommittedWriteGivesALease() {
+        long provable = clock.provableAt(at(2));
+        assertThat(clock.allowsLease(at(2))).isFalse();
+
+        clock.onCommitted(provable);
+
+        assertThat(clock.remainingNanos(at(2))).isEqualTo(at(9));
+    }
+
+    @Test
+    void aRequestCountsFromWhenItWasSentOnceTheLeaderMustKnowOfIt() {
+        clock.onContact(at(2), at(4));
+
+        assertThat(clock.provableAt(at(6))).isEqualTo(at(11));
+        assertThat(clock.provableAt(at(7))).isEqualTo(at(12));
+    }
+
+    @Test
+    void aWriteAfterAPauseDoesNotProveThatTheLeaderKnowsOfIt() {
+        clock.onContact(at(2), at(2));
+
+        clock.onCommitted(clock.provableAt(at(11)));
+
+        assertThat(clock.remainingNanos(at(11))).isEqualTo(at(1));
+        assertThat(clock.allowsLease(at(11))).isFalse();
+    }
+}

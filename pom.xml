@@ -98,6 +98,7 @@
     <surefire-plugin.version>3.6.1</surefire-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
+    <install-plugin.version>3.1.4</install-plugin.version>
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <invoker-plugin.version>3.10.1</invoker-plugin.version>
@@ -356,6 +357,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>${install-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>${assembly-plugin.version}</version>
         </plugin>
@@ -387,6 +393,8 @@
         <version>${toolchains-plugin.version}</version>
         <executions>
           <execution>
+            <!-- After the check of the profile `older-java`. -->
+            <phase>initialize</phase>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -477,6 +485,60 @@
         <spotless.check.skip>true</spotless.check.skip>
         <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtests.quick=true</tests.jvm>
       </properties>
+    </profile>
+    <!-- Says what to do if there is no JDK to build with. The toolchains plugin would ask for a toolchains.xml. -->
+    <profile>
+      <id>older-java</id>
+      <activation>
+        <jdk>(,25)</jdk>
+        <file>
+          <missing>${user.home}/.m2/toolchains.xml</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>list-jdks</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>generate-jdk-toolchains-xml</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/jdks.xml</file>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>require-jdk</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <loadfile property="jdks" srcFile="${project.build.directory}/jdks.xml"/>
+                    <condition property="jdk.found">
+                      <matches string="${jdks}" pattern="&lt;version&gt;(2[5-9]|[3-9][0-9])"/>
+                    </condition>
+                    <fail unless="jdk.found" message="Building needs a JDK ${java.build}, and Maven has found none: run ./quorate install, which finds or offers one, or get one from https://adoptium.net and set JAVA_HOME to it."/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Jars with the Javadoc and the sources of the API. -->
     <profile>

@@ -84,16 +84,16 @@ changed_since() {
     -o -type f -newer "$file" -print 2>/dev/null | head -n 1)" ]
 }
 
-# build_module MODULE DIRECTORY [OPTION OF MAVEN]...: packages a module and its dependencies, without tests and lint.
-# Leaves build.log and the timestamp `started` in DIRECTORY.
-build_module() {
-  local module=$1 directory=$2
-  shift 2
+# build_modules PHASE MODULE[,MODULE]... DIRECTORY [OPTION OF MAVEN]...: builds modules and their dependencies, without
+# tests and lint. Leaves build.log and the timestamp `started` in DIRECTORY.
+build_modules() {
+  local phase=$1 modules=$2 directory=$3
+  shift 3
   need_jdk
   mkdir -p "$directory" || die "Cannot write $directory, where builds go."
   : >"$directory/started"
-  say "Building $module. The first time, Maven downloads libraries ..."
-  maven -T 2 -pl "$module" -am -Dquick -Dmaven.test.skip=true "$@" package 2>&1 | tee "$directory/build.log" |
+  say "Building ${modules//,/ and }. The first time, Maven downloads libraries ..."
+  maven -T 2 -pl "$modules" -am -Dquick -Dmaven.test.skip=true "$@" "$phase" 2>&1 | tee "$directory/build.log" |
     awk '/^\[INFO\] Building Quorate :: / { total = $NF; sub(/.*\//, "", total); printf "  [%d/%s %s\n", ++n + 1, total, $5; fflush() }' >&2
   if [ "${PIPESTATUS[0]}" != 0 ]; then
     maven_errors "$directory/build.log"
@@ -110,6 +110,6 @@ update_tool() {
   shift 2
   # Jars of an older version must not stay beside the new ones.
   rm -rf "$target"/{built,libraries,apache,generator}
-  build_module "$module" "$target" "$@"
+  build_modules package "$module" "$target" "$@"
   mv "$target/started" "$target/built"
 }

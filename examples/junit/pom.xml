@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Tests of a lock. After `mvn install -DskipTests` in a checkout: mvn -f examples/junit test -->
+<!-- Tests of a lock. After `./quorate install` in a checkout: mvn -f examples/junit test -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>

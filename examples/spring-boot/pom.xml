@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A service that registers itself. After `mvn install -DskipTests` in a checkout:
+<!-- A service that registers itself. After `./quorate install` in a checkout:
      mvn -f examples/spring-boot test, with -Pboot-3 for Spring Boot 3 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>

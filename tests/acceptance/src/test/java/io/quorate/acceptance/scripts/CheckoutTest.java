@@ -9,6 +9,7 @@ import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,9 +28,10 @@ final class CheckoutTest {
                 List.of("quorate", "dist/build.sh", "dist/src/main/bin/java.sh", "dist/src/main/bin/quorate")) {
             Files.copy(Archive.CHECKOUT.resolve(file), root.resolve(file));
         }
-        Files.createFile(root.resolve("pom.xml"));
+        Files.writeString(root.resolve("pom.xml"), "<project>\n  <version>0.1.0</version>\n</project>\n");
         Files.createDirectories(testbed.directory().resolve("java/bin"));
         script(testbed.directory().resolve("java/bin/mvn"), """
+                echo "$@" >maven-arguments
                 mkdir -p dist/target/quorate-0.1.0/lib
                 cp -Rp dist/src/main/bin dist/target/quorate-0.1.0
                 echo "$RANDOM" >dist/target/quorate-0.1.0/lib/server.jar
@@ -51,8 +53,10 @@ final class CheckoutTest {
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private Outcome quorate(Path root, String verb) {
-        return Command.of(root.resolve("quorate").toString(), verb)
+    private Outcome quorate(Path root, String... arguments) {
+        var command = new ArrayList<>(List.of(root.resolve("quorate").toString()));
+        command.addAll(List.of(arguments));
+        return Command.of(command)
                 .with("JAVA_HOME", testbed.directory().resolve("java").toString())
                 .with("PATH", testbed.directory().resolve("java/bin") + ":" + System.getenv("PATH"))
                 .in(testbed.directory())
@@ -68,6 +72,19 @@ final class CheckoutTest {
         assertThat(quorate(root, "dist").err())
                 .endsWith("The distribution is " + root + "/dist/target/quorate-0.1.0.tar.gz.\n");
         assertThat(quorate(root, "version").succeeded()).contains("build-2/lib/server.jar\n");
+    }
+
+    @Test
+    void installBuildsOnlyTheLibrariesAndNoTests() throws IOException {
+        Path root = checkout("libraries");
+        Outcome outcome = quorate(root, "install", "-Papi");
+
+        assertThat(outcome.exitCode()).isZero();
+        assertThat(outcome.err()).contains("io.quorate:quorate-client:0.1.0 and io.quorate:quorate-test:0.1.0");
+        assertThat(root.resolve("maven-arguments"))
+                .content()
+                .endsWith("-pl client,testkit/api -am -Dquick -Dmaven.test.skip=true -Papi install\n");
+        assertThat(quorate(root, "install", "/opt").err()).contains("takes only options of Maven");
     }
 
     /// Otherwise the next build would be copied into the leftover directory.

@@ -24,6 +24,10 @@ final class ServerClasses extends ClassLoader {
         registerAsParallelCapable();
     }
 
+    /// The argument of {@link #main} for the child process that {@link ServerProcess} starts.
+    static final String SHARED = "--shared-process";
+
+    private static final String SHARED_PROCESS = "io.quorate.test.server.SharedProcess";
     private static final String COMMANDS = "io.quorate.test.server.Commands";
     private static final String MAIN = "io.quorate.test.server.TestServerMain";
     private static final String FOLDER = "META-INF/quorate-test-server/";
@@ -67,9 +71,13 @@ final class ServerClasses extends ClassLoader {
         }
     }
 
-    /// The entry point of the child process that {@link ServerProcess} starts.
+    /// Runs the shared process, or else `quorate test-server` with the given options.
     public static void main(String[] options) throws ReflectiveOperationException {
-        LOADER.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) options);
+        if (List.of(options).equals(List.of(SHARED))) {
+            ((Runnable) LOADER.loadClass(SHARED_PROCESS).getConstructor().newInstance()).run();
+        } else {
+            LOADER.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) options);
+        }
     }
 
     /// Returns the class path for {@link #main}. With some build tools, `java.class.path` does not list the jars.

@@ -37,13 +37,19 @@ final class ServerJava {
             ".asdf/installs/java",
             ".local/share/mise/installs/java");
 
+    /// Cached, as the search reads many folders.
+    private static volatile @Nullable Path newestInstalled;
+
     private ServerJava() {}
 
     /// Returns the Java home for a child process, or null if the servers run in this process.
     static @Nullable Path find() {
         String configured = System.getProperty(PROPERTY, System.getenv(VARIABLE));
         if (configured == null || configured.isBlank()) {
-            return Runtime.version().feature() >= MIN_VERSION ? null : newest(installedHomes());
+            if (Runtime.version().feature() < MIN_VERSION && newestInstalled == null) {
+                newestInstalled = newest(installedHomes());
+            }
+            return newestInstalled;
         }
         if (featureVersion(Path.of(configured)) < MIN_VERSION) {
             throw new IllegalStateException(PROPERTY + " or " + VARIABLE + " is " + configured

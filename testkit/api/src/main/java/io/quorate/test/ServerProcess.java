@@ -1,139 +1,167 @@
 package io.quorate.test;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// Runs the servers in a child process. The child exits when its standard input is closed, so it also exits if
-/// the test's process is killed.
-final class ServerProcess {
-    /// The system properties that the servers read. They are passed on to the child process.
-    private static final Pattern INHERITED =
-            Pattern.compile("(zookeeper|jute|znode|readonlymode|java\\.security\\.(auth|krb5))\\..*");
+/// The child process that runs all ensembles of this JVM, and the thread that reads its replies. The process exits when
+/// its standard input is closed, so it also exits if this JVM is killed. The protocol is described in the server's
+/// `SharedProcess`.
+///
+/// Copies of the kit in other class loaders find the thread by its name, and use it as a `UnaryOperator`. It outlives
+/// the loader that has started it, which may be closed, so it must not use other classes of the kit once it runs.
+final class ServerProcess extends Thread implements UnaryOperator<List<String>> {
+    /// The first word of the reply if the process has exited. The second word is the reason.
+    static final String EXITED = "exited";
 
-    private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
+    static final String THREAD_PREFIX = "quorate-test-process-";
+
+    /// Starts each reply, as the JVM may print other lines.
+    private static final String REPLY_PREFIX = "reply ";
 
     private final Process process;
-    private final int controlPort;
-    private volatile boolean closed;
+    private final OutputStream requests;
+    private final AtomicLong lastId = new AtomicLong();
+    private final Map<String, CompletableFuture<List<String>>> inFlight = new ConcurrentHashMap<>();
 
-    private ServerProcess(Process process) throws IOException {
+    /// The reply to all requests once the process has exited.
+    private volatile @Nullable List<String> exited;
+
+    private ServerProcess(ThreadGroup group, String name, Process process) {
+        super(group, null, name, 0, false);
         this.process = process;
-        var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-        var earlierOutput = new StringBuilder();
-        String line = output.readLine();
-        // The JVM may print warnings before the first line of JSON.
-        for (; line != null && !line.startsWith("{"); line = output.readLine()) {
-            earlierOutput.append('\n').append(line);
-        }
-        if (line == null) {
-            throw new IOException("the process has exited; see its standard error" + earlierOutput);
-        }
-        controlPort = Integer.parseInt(field(checkReply(line), "controlPort"));
+        requests = process.getOutputStream();
+        setDaemon(true);
+        setContextClassLoader(null);
     }
 
-    static Zk start(Path javaHome, List<String> options) {
-        try {
-            var builder = new ProcessBuilder(command(javaHome, options)).redirectError(ProcessBuilder.Redirect.INHERIT);
-            // These variables hold options for the test's Java version, such as agents and garbage collectors.
-            builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-            Process process = builder.start();
-            try {
-                var servers = new ServerProcess(process);
-                return new CommandSendingZk(servers::send, servers::close);
-            } catch (IOException | RuntimeException e) {
-                killAndWait(process);
-                throw e;
+    /// Returns the running process for this Java and these jars. Starts it if there is none.
+    static UnaryOperator<List<String>> shared(Path javaHome, String classPath) throws IOException {
+        String name = THREAD_PREFIX
+                + Integer.toHexString(List.of(javaHome.toString(), classPath).hashCode());
+        // Test runners interrupt or report the threads that remain in the group of a test.
+        ThreadGroup root = Objects.requireNonNull(currentThread().getThreadGroup());
+        while (root.getParent() != null) {
+            root = root.getParent();
+        }
+        // An interned string is the same object in all class loaders.
+        Object lock = name.intern();
+        synchronized (lock) {
+            for (Thread thread : threadsOf(root)) {
+                if (thread.getName().equals(name)) {
+                    @SuppressWarnings("unchecked") // its class may be that of another loader
+                    var running = (UnaryOperator<List<String>>) thread;
+                    return running;
+                }
             }
-        } catch (IOException | URISyntaxException e) {
-            throw new IllegalStateException(
-                    "cannot run the servers with the Java in " + javaHome + ": " + e.getMessage(), e);
+            var started = new ServerProcess(root, name, launch(javaHome, classPath));
+            started.start();
+            return started;
         }
     }
 
-    private static List<String> command(Path javaHome, List<String> options) throws IOException, URISyntaxException {
-        // Without -XX:-UsePerfData, a killed JVM leaves its hsperfdata file behind.
-        var command = new ArrayList<>(List.of(
+    private static List<Thread> threadsOf(ThreadGroup group) {
+        for (int capacity = 32; ; capacity *= 2) {
+            var threads = new Thread[capacity];
+            int count = group.enumerate(threads, false);
+            if (count < capacity) {
+                return Arrays.asList(threads).subList(0, count);
+            }
+        }
+    }
+
+    private static Process launch(Path javaHome, String classPath) throws IOException {
+        var builder = new ProcessBuilder(
                 javaHome.resolve("bin/java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData"));
-        System.getProperties().stringPropertyNames().stream()
-                .filter(INHERITED.asMatchPredicate())
-                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
-        command.addAll(List.of("-cp", ServerClasses.classPath(), ServerClasses.class.getName(), "--until-eof"));
-        command.addAll(options);
-        return command;
+                // Without this, a killed JVM leaves its hsperfdata file behind.
+                "-XX:-UsePerfData",
+                // The heap starts small, and one collection shrinks it again.
+                "-Xms32m",
+                "-XX:-ShrinkHeapInSteps",
+                // Later tests get a new process instead of a broken one.
+                "-XX:+ExitOnOutOfMemoryError",
+                // To read each ensemble's krb5.conf.
+                "--add-exports=java.security.jgss/sun.security.krb5=ALL-UNNAMED",
+                "-cp",
+                classPath,
+                ServerClasses.class.getName(),
+                ServerClasses.SHARED);
+        // These variables hold options for the test's Java version, such as agents and garbage collectors.
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        return builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
-    private String send(String command) {
-        // Another process may use the control port by now.
-        if (closed || !process.isAlive()) {
-            throw new IllegalStateException("the ensemble " + (closed ? "is closed" : "has failed"));
-        }
-        try (var socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], controlPort));
-            socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
-            socket.shutdownOutput();
-            return field(
-                    checkReply(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)), "result");
-        } catch (IOException e) {
-            throw new IllegalStateException("the ensemble has failed", e);
-        }
-    }
-
-    /// Returns a successful reply. For an error, throws the same exception as in-process servers would.
-    private static String checkReply(String json) throws IOException {
-        if (field(json, "ok").equals("true")) {
-            return json;
-        }
-        String error = field(json, "error");
-        if (error.isEmpty()) {
-            throw new IOException("the test server process did not reply");
-        }
-        throw field(json, "kind").equals("argument")
-                ? new IllegalArgumentException(error)
-                : new IllegalStateException(error);
-    }
-
-    /// Returns the value of a JSON field, or an empty string if the field is missing.
-    private static String field(String json, String name) {
-        Matcher field = Pattern.compile("\"" + name + "\":(\"[^\"]*\"|\\w+)").matcher(json);
-        String value = field.find() ? field.group(1).replace("\"", "") : "";
-        return ESCAPE.matcher(value)
-                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
-    }
-
-    private void close() {
-        closed = true;
-        killAndWait(process);
-    }
-
-    /// Kills the process and waits for it to exit, even if the calling thread is interrupted.
-    private static void killAndWait(Process process) {
-        process.destroyForcibly();
-        boolean interrupted = false;
-        while (process.isAlive()) {
-            try {
-                process.waitFor();
-            } catch (InterruptedException e) {
-                interrupted = true;
+    /// Sends a request and waits for its reply, even if the calling thread is interrupted.
+    @Override
+    public List<String> apply(List<String> request) {
+        String id = String.valueOf(lastId.incrementAndGet());
+        String line = request.stream()
+                .map(word -> URLEncoder.encode(word, UTF_8))
+                .collect(Collectors.joining(" ", id + " ", "\n"));
+        var reply = new CompletableFuture<List<String>>();
+        inFlight.put(id, reply);
+        try {
+            synchronized (requests) {
+                requests.write(line.getBytes(UTF_8));
+                requests.flush();
             }
+        } catch (IOException ignored) {
+            // The process has exited. The reader reports that.
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        List<String> lastReply = exited;
+        try {
+            return lastReply == null ? reply.join() : lastReply;
+        } finally {
+            inFlight.remove(id);
+        }
+    }
+
+    @Override
+    public void run() {
+        try (var output = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8))) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                onLine(line);
+            }
+        } catch (IOException ignored) {
+            // Treat a read error as end-of-stream.
+        } finally {
+            // Its ports and directories are free only after it has exited.
+            int code = process.destroyForcibly().onExit().join().exitValue();
+            // From here on, the next start launches a new process.
+            setName(THREAD_PREFIX + EXITED);
+            List<String> lastReply =
+                    List.of(EXITED, "the server process has exited with code " + code + "; see standard error");
+            exited = lastReply;
+            inFlight.values().forEach(reply -> reply.complete(lastReply));
+        }
+    }
+
+    private void onLine(String line) {
+        String[] words = line.split(" ", -1);
+        CompletableFuture<List<String>> reply = line.startsWith(REPLY_PREFIX) ? inFlight.get(words[1]) : null;
+        if (reply == null) {
+            System.err.println(line);
+        } else {
+            reply.complete(List.of(words[2], URLDecoder.decode(words[3], UTF_8)));
         }
     }
 }

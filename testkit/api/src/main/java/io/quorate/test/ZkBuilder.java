@@ -69,6 +69,6 @@ public final class ZkBuilder {
     /// @throws IllegalStateException if a port, directory or key store cannot be used, or no suitable Java is found
     public Zk start() {
         Path java = ServerJava.find();
-        return java == null ? ServerClasses.start(options) : ServerProcess.start(java, options);
+        return java == null ? ServerClasses.start(options) : RemoteEnsemble.start(java, options);
     }
 }

@@ -12,7 +12,7 @@
 ///
 /// Without JUnit, use {@link io.quorate.test.Zk#start()}. The servers run in the test's process, in a separate
 /// class loader, so they do not conflict with anything on the class path. If the test runs on a Java older than
-/// 21, they run in a child process.
+/// 21, all ensembles of its JVM run in one child process.
 @NullMarked
 package io.quorate.test;
 

@@ -21,10 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Starting and closing ensembles, in this process or a child process, leaks no threads, ports or processes.
+/// Starting and closing ensembles in this process leaks no threads, ports or processes.
 @Timeout(300)
 final class LifecycleTest {
     @AfterEach
@@ -71,12 +69,10 @@ final class LifecycleTest {
                 .getOpenFileDescriptorCount();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anInterruptedTestClosesItsEnsemble(boolean inChildProcess) throws Exception {
-        System.setProperty(ServerJava.PROPERTY, inChildProcess ? System.getProperty("java.home") : "");
+    @Test
+    void anInterruptedTestClosesItsEnsemble() {
         Zk zk = Zk.start(3);
-        assertThat(ProcessHandle.current().children()).hasSize(inChildProcess ? 1 : 0);
+        assertThat(ProcessHandle.current().children()).isEmpty();
 
         Thread.currentThread().interrupt();
         zk.kill(zk.leader());
@@ -85,21 +81,6 @@ final class LifecycleTest {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThatThrownBy(zk::leader).hasMessage("the ensemble is closed");
-    }
-
-    @Test
-    void aChildProcessBehavesLikeInProcessServers() throws Exception {
-        System.setProperty(ServerJava.PROPERTY, System.getProperty("java.home"));
-        try (Zk zk = Zk.start(3);
-                var client = new StockClient(zk.connectString(2))) {
-            assertThat(zk.serverOf(client.session())).isEqualTo(2);
-            zk.expire(client.session());
-            client.awaitState(KeeperState.Expired);
-            assertThatThrownBy(() -> zk.kill(4))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("there is no server 4; expected 1 to 3");
-        }
-        assertThatThrownBy(Zk.builder().set("tickTime", "\"$1\\")::start).hasMessageContaining("\"$1\\");
     }
 
     @Test

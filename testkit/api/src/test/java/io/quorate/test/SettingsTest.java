@@ -129,7 +129,7 @@ final class SettingsTest {
         }
     }
 
-    private static Path createKeyStore(Path folder) throws Exception {
+    static Path createKeyStore(Path folder) throws Exception {
         var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
         Collections.addAll(
                 command, "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1,dns:localhost".split(" ", -1));

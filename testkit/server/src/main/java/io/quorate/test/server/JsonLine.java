@@ -3,8 +3,8 @@ package io.quorate.test.server;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/// Formats a flat JSON object as one line of ASCII. Strings use only Unicode escapes, so that `quorate-test`
-/// can parse them without a library.
+/// Formats a flat JSON object as one line of ASCII. Strings use only Unicode escapes, so that a test can
+/// parse them without a library.
 final class JsonLine {
     private JsonLine() {}
 

@@ -29,6 +29,7 @@ final class TestServerArchitectureTest {
                 .resideInAnyPackage(
                         "java..",
                         "javax.net.ssl",
+                        "javax.security.auth.login",
                         "org.jspecify.annotations",
                         "io.quorate.test.server",
                         "io.quorate.admin",

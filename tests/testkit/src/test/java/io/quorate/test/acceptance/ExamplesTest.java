@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -38,7 +37,7 @@ final class ExamplesTest {
     static void build(@TempDir Path folder) throws Exception {
         var modules = new ArrayList<String>();
         for (int release : RELEASES) {
-            Optional<Path> home = installed(release);
+            Optional<Path> home = Programs.installedJava(release);
             if (home.isPresent()) {
                 String jvm = "<jvm>" + home.get().resolve("bin/java") + "</jvm>";
                 modules.add(copy("junit", folder.resolve("java-" + release), "<project.build.sourceEncoding>", jvm));
@@ -65,7 +64,7 @@ final class ExamplesTest {
     @ParameterizedTest
     @FieldSource("RELEASES")
     void aPlainProjectOnJava(int release) throws IOException {
-        assumeTrue(installed(release).isPresent(), () -> "No Java " + release + " in " + JAVA.getParent());
+        assumeTrue(Programs.installedJava(release).isPresent(), () -> "No Java " + release + " in " + JAVA.getParent());
         assertThat(logOf("java-" + release)).contains("Tests run: 3, Failures: 0");
     }
 
@@ -98,18 +97,6 @@ final class ExamplesTest {
                 .filter(section -> section.startsWith(module + " >"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(module + " was not built:\n" + log));
-    }
-
-    private static Optional<Path> installed(int release) throws IOException {
-        try (DirectoryStream<Path> homes = Files.newDirectoryStream(JAVA.resolve(".."))) {
-            for (Path home : homes) {
-                Path file = home.resolve("release");
-                if (Files.exists(file) && Files.readString(file).contains("JAVA_VERSION=\"" + release)) {
-                    return Optional.of(home.normalize());
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     /// Copies an example, names it after its folder, and inserts `addition` into its pom before `anchor`.

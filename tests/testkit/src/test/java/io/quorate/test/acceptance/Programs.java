@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Runs a child process and waits for it to exit.
@@ -15,6 +17,19 @@ final class Programs {
     private static final int TIMEOUT_MINUTES = 15;
 
     private Programs() {}
+
+    /// Returns the home of a Java release that is installed beside this one.
+    static Optional<Path> installedJava(int release) throws IOException {
+        try (DirectoryStream<Path> homes = Files.newDirectoryStream(Path.of(System.getProperty("java.home"), ".."))) {
+            for (Path home : homes) {
+                Path file = home.resolve("release");
+                if (Files.exists(file) && Files.readString(file).contains("JAVA_VERSION=\"" + release)) {
+                    return Optional.of(home.normalize());
+                }
+            }
+        }
+        return Optional.empty();
+    }
 
     /// A main class of these tests, in a new JVM.
     static String java(Path folder, Class<?> main, String... arguments) throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ missing_packages() {
   have curl || echo curl
   have openssl || echo openssl
   /usr/bin/python3 -c 'import kazoo' 2>/dev/null || echo python3 python3-kazoo
+  /usr/bin/python3 -c 'import pytest' 2>/dev/null || echo python3-pytest
   have gcc && [ -f /usr/include/zookeeper/zookeeper.h ] || echo gcc libc6-dev libzookeeper-mt-dev
   [ -f /usr/include/openssl/ssl.h ] || echo libssl-dev
   [ -f /usr/include/sasl/sasl.h ] && ls /usr/lib/*/sasl2/libdigestmd5.so >/dev/null 2>&1 || echo libsasl2-dev libsasl2-modules

@@ -112,6 +112,18 @@ class Zk:
         """Blocks all traffic between clients and servers."""
         self.command("cut")
 
+    def cut_off(self, session):
+        """Closes the connections of one client, and refuses to resume its session."""
+        self.command("cut-off", _session(session))
+
+    def black_hole(self, session):
+        """Blocks all traffic of one client. It notices when it times out."""
+        self.command("black-hole", _session(session))
+
+    def cut_off_unnoticed(self, session):
+        """Like black_hole, but the client's pings are answered, so it never notices."""
+        self.command("cut-off-unnoticed", _session(session))
+
     def partition(self, *servers):
         """Partitions these servers from the others."""
         self.command("partition", *servers)

@@ -166,6 +166,7 @@ final class Overview {
 
                         """, List.of(", median ms", ", p99.9 ms"), LATENCY_LINES)
                 + FailoverTable.of(summary, origin)
+                + RecipeTable.of(summary, candidates, origin)
                 + table("Failover, restart and memory", "", List.of(""), OPERATION)
                 + table(
                         "Rolling restart",

@@ -76,6 +76,7 @@ final class Run {
             }
             Collections.rotate(turns, 1);
         }
+        turns.forEach(workload::finish);
     }
 
     private void runRound(Deployment deployment, Workload workload, int round) throws IOException {

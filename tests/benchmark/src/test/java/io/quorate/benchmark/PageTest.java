@@ -169,6 +169,24 @@ final class PageTest {
     }
 
     @Test
+    void lockAndRegistryShowTheirGoals(@TempDir Path directory) throws Exception {
+        Workload registry = workload("recipe-registry");
+        var samples = List.of(
+                sample("Quorate", workload("recipe-lock"), 400),
+                sample("Apache", workload("recipe-lock"), 100),
+                new Sample("Quorate", registry, 1, new Outcome(Map.of(Quantity.SENT, 20.0), Map.of())),
+                new Sample("Apache", registry, 1, new Outcome(Map.of(Quantity.SENT, 40.0), Map.of())));
+        RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "Apache"), samples));
+
+        assertThat(Page.write(directory, List.of(stored), null))
+                .content()
+                .contains(
+                        "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) | 3.00 met |",
+                        "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) | 0.100 missed |")
+                .doesNotContain("Curator on both");
+    }
+
+    @Test
     void theLastRunOfAWorkloadWins(@TempDir Path directory) throws Exception {
         List<String> candidates = List.of("Quorate");
         var first =

@@ -9,9 +9,12 @@ import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.Load;
 import io.quorate.benchmark.load.RequestSource;
+import io.quorate.benchmark.recipes.Library;
+import io.quorate.benchmark.recipes.ScenarioProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ public final class Deployment {
 
     private @Nullable Ensemble running;
     private @Nullable EnsembleSpec spec;
+    private @Nullable ScenarioProcess clients;
     private String version = "";
     private int numbers;
 
@@ -100,6 +104,20 @@ public final class Deployment {
         return prepared;
     }
 
+    /// Replaces the running servers with new ones, and starts clients that stay connected until {@link #discard}.
+    void startClients(EnsembleSpec wanted, Library library, List<String> scenario) throws IOException {
+        discard();
+        List<String> addresses = servers(wanted).followersFirst().stream()
+                .map(server -> server.address().getHostString() + ":"
+                        + server.address().getPort())
+                .toList();
+        clients = ScenarioProcess.start(library, addresses, scenario, processes.newPath("clients"));
+    }
+
+    ScenarioProcess clients() {
+        return Objects.requireNonNull(clients, "no clients were started");
+    }
+
     /// The path for a new file on the servers' disk. The file is removed at the end of the run.
     Path newFile() {
         return processes.newPath("file");
@@ -112,8 +130,12 @@ public final class Deployment {
         }
     }
 
-    /// Kills the running servers, if any, and removes their data.
+    /// Kills the running servers, if any, and their clients, and removes their data.
     public void discard() {
+        if (clients != null) {
+            clients.close();
+        }
+        clients = null;
         if (running != null) {
             running.discard();
         }

@@ -4,6 +4,7 @@ package io.quorate.benchmark.workload;
 public enum Quantity {
     OPERATIONS("ops/s", "Throughput, operations per second", true),
     SERVER_CPU("CPU us/op", "CPU time of all servers per operation, µs", false),
+    CLIENT_CPU("client CPU us/op", "CPU time of the client library per operation, µs", false),
     P50("p50 ms", "Median latency, ms", false),
     /// Latency divided by the round-trip time between servers.
     ROUND_TRIPS("round trips", "Latency of the fastest tenth, in round trips between servers", false),
@@ -12,6 +13,7 @@ public enum Quantity {
     MAX("max ms", "Maximum latency, ms", false),
     ALLOCATED("allocated B/op", "Heap allocated per operation, bytes", false),
     WRITTEN("written B/op", "Written to disk per operation, bytes", false),
+    SENT_EACH("sent B/op", "Sent to clients per operation, bytes", false),
     FLUSHES("flushes/op", "Flushes (fdatasync) per operation", false),
     /// Shows whether the load generator was the bottleneck. It has no goal.
     GENERATOR_CPU("(generator us)", "CPU time of the load generator per operation, µs", false),
@@ -22,6 +24,11 @@ public enum Quantity {
     TIME("time ms", "Duration, ms", false),
     /// The CPU time of all servers during that event.
     CPU("CPU ms", "CPU time during that, ms", false),
+    CLIENTS_CPU("client CPU ms", "CPU time of the client library during that, ms", false),
+    SENT("MB to clients", "Sent to clients during that, MB", false),
+    RECEIVED("MB from clients", "Received from clients during that, MB", false),
+    /// A lower bound of {@link #SENT}.
+    NEEDED("(MB needed)", "Watch events and new data for all consumers, without anything else, MB", false),
     /// From the first attempt to the success, with reconnects and retries.
     LONGEST_WRITE("longest write ms", "Longest write when the leader fails, ms", false),
     CUT_OFF("clients cut off", "Clients cut off when the leader fails", false),

@@ -40,4 +40,7 @@ public interface Workload {
 
     /// @param duration the length of the measurement, unless the workload has its own
     Outcome measure(Deployment deployment, Duration duration) throws IOException;
+
+    /// Called after the last round, to remove what the workload has kept between its rounds.
+    default void finish(Deployment deployment) {}
 }

@@ -42,6 +42,7 @@ public final class Workloads {
                         others(),
                         ensemble(),
                         elections(),
+                        Recipe.all(),
                         lifecycle(),
                         memory(),
                         sizes(),

@@ -1,0 +1,177 @@
+package io.quorate.benchmark.recipes;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.state.ConnectionState;
+import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.curator.utils.CloseableUtils;
+import org.apache.curator.x.discovery.ServiceCache;
+import org.apache.curator.x.discovery.ServiceDiscovery;
+import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
+import org.apache.curator.x.discovery.ServiceInstance;
+import org.apache.curator.x.discovery.ServiceType;
+import org.apache.curator.x.discovery.details.InstanceSerializer;
+import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
+import org.apache.curator.x.discovery.details.ServiceCacheListener;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+
+/// A session of Curator. It gets every saving that an application could make: it does not track the ensemble's
+/// configuration, does not look up its own address, and shares one serializer, which is costly to create.
+final class CuratorClient implements RecipeClient {
+    private static final InstanceSerializer<Void> JSON = new JsonInstanceSerializer<>(Void.class);
+
+    private final CuratorFramework curator;
+    private final boolean caches;
+    private final Mutex mutex;
+    private final ServiceDiscovery<Void> discovery;
+
+    /// Starts its thread with the first task.
+    private final ExecutorService queries = Executors.newSingleThreadExecutor();
+
+    private CuratorClient(CuratorFramework curator, boolean caches) {
+        this.curator = curator;
+        this.caches = caches;
+        mutex = new Mutex(curator);
+        discovery = ServiceDiscoveryBuilder.builder(Void.class)
+                .client(curator)
+                .basePath(REGISTRY)
+                .serializer(JSON)
+                .build();
+    }
+
+    /// @param caches whether {@link #watch} uses a `ServiceCache`
+    static CuratorClient connect(String server, boolean caches) throws Exception {
+        int timeoutMillis = Math.toIntExact(SESSION_TIMEOUT.toMillis());
+        CuratorFramework curator = CuratorFrameworkFactory.builder()
+                .connectString(server)
+                .sessionTimeoutMs(timeoutMillis)
+                .retryPolicy(new ExponentialBackoffRetry(1000, 3))
+                .ensembleTracker(false)
+                .build();
+        // blockUntilConnected returns before the listeners are called, and then the discovery may register twice.
+        var connected = new CountDownLatch(1);
+        curator.getConnectionStateListenable().addListener((_, _) -> connected.countDown());
+        curator.start();
+        if (!connected.await(timeoutMillis, TimeUnit.MILLISECONDS)) {
+            curator.close();
+            throw new IOException("Curator cannot connect to " + server);
+        }
+        var client = new CuratorClient(curator, caches);
+        client.discovery.start();
+        return client;
+    }
+
+    private static final class Mutex extends InterProcessMutex {
+        private static final int SEQUENCE_DIGITS = 10;
+
+        Mutex(CuratorFramework curator) {
+            super(curator, LOCK);
+        }
+
+        long sequenceNumber() {
+            String path = getLockPath();
+            return Long.parseLong(path, path.length() - SEQUENCE_DIGITS, path.length(), 10);
+        }
+    }
+
+    @Override
+    public void withLock(CriticalSection section) throws Exception {
+        mutex.acquire();
+        try {
+            section.run(mutex.sequenceNumber());
+        } finally {
+            mutex.release();
+        }
+    }
+
+    @Override
+    public void register(Instance instance) throws Exception {
+        discovery.registerService(new ServiceInstance<>(
+                SERVICE,
+                instance.id(),
+                instance.address(),
+                instance.port(),
+                null,
+                null,
+                System.currentTimeMillis(),
+                ServiceType.DYNAMIC,
+                null,
+                true));
+    }
+
+    @Override
+    public Instances watch(Runnable changed) throws Exception {
+        if (!caches) {
+            var requery = new Requery(changed);
+            requery.query();
+            return () -> converted(requery.instances);
+        }
+        ServiceCache<Void> cache = discovery.serviceCacheBuilder().name(SERVICE).build();
+        // The listener does not call getInstances(), which would copy all instances for each event.
+        cache.addListener(new ServiceCacheListener() {
+            @Override
+            public void cacheChanged() {
+                changed.run();
+            }
+
+            @Override
+            public void stateChanged(CuratorFramework client, ConnectionState state) {}
+        });
+        cache.start();
+        return () -> converted(cache.getInstances());
+    }
+
+    private static List<Instance> converted(Collection<ServiceInstance<Void>> instances) {
+        return instances.stream()
+                .map(instance -> new Instance(instance.getId(), instance.getAddress(), instance.getPort()))
+                .toList();
+    }
+
+    /// The watch is set again when a query begins, so all changes during a query cause only one more.
+    private final class Requery implements Watcher {
+        private final Runnable changed;
+        private volatile Collection<ServiceInstance<Void>> instances = List.of();
+
+        Requery(Runnable changed) {
+            this.changed = changed;
+        }
+
+        void query() throws Exception {
+            curator.getChildren().usingWatcher(this).forPath(REGISTRY + "/" + SERVICE);
+            instances = discovery.queryForInstances(SERVICE);
+            changed.run();
+        }
+
+        @Override
+        public void process(WatchedEvent event) {
+            if (event.getType() == Event.EventType.NodeChildrenChanged && !queries.isShutdown()) {
+                queries.execute(() -> {
+                    try {
+                        query();
+                    } catch (Exception e) {
+                        // The view stays wrong, which fails the measurement.
+                        if (!queries.isShutdown()) {
+                            System.err.println("queryForInstances failed: " + e);
+                        }
+                    }
+                });
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        queries.shutdownNow();
+        CloseableUtils.closeQuietly(discovery);
+        curator.close();
+    }
+}

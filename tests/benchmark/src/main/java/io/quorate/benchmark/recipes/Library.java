@@ -1,0 +1,26 @@
+package io.quorate.benchmark.recipes;
+
+import java.util.List;
+
+/// The client libraries that are compared.
+public enum Library {
+    /// The recipes of `quorate-client`.
+    QUORATE,
+    /// `InterProcessMutex`, and `ServiceDiscovery` with a `ServiceCache`.
+    CURATOR,
+    /// Curator without a cache: a consumer watches the children and calls `queryForInstances` after a change.
+    CURATOR_REQUERY;
+
+    /// Each client knows only one of the servers. Otherwise the libraries would choose at random, and the number of
+    /// clients at the leader would differ from run to run.
+    RecipeClient.Connector connector(List<String> servers) {
+        return number -> {
+            String server = servers.get(number % servers.size());
+            return switch (this) {
+                case QUORATE -> QuorateClient.connect(server);
+                case CURATOR -> CuratorClient.connect(server, true);
+                case CURATOR_REQUERY -> CuratorClient.connect(server, false);
+            };
+        };
+    }
+}

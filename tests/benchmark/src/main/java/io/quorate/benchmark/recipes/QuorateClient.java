@@ -1,0 +1,58 @@
+package io.quorate.benchmark.recipes;
+
+import io.quorate.client.Coordinator;
+import io.quorate.client.Lease;
+import io.quorate.client.Lock;
+import io.quorate.client.Registration;
+import io.quorate.client.ServiceInstance;
+import io.quorate.client.View;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// A session of our own recipes.
+final class QuorateClient implements RecipeClient {
+    private final Coordinator coordinator;
+    private final Lock lock;
+    private final List<Registration> registrations = new CopyOnWriteArrayList<>();
+
+    private QuorateClient(Coordinator coordinator) {
+        this.coordinator = coordinator;
+        lock = coordinator.lock(LOCK);
+    }
+
+    static QuorateClient connect(String server) throws InterruptedException {
+        return new QuorateClient(Coordinator.builder(server)
+                .sessionTimeout(SESSION_TIMEOUT)
+                .connectTimeout(SESSION_TIMEOUT)
+                .connect());
+    }
+
+    @Override
+    public void withLock(CriticalSection section) throws InterruptedException {
+        try (Lease lease = lock.acquire()) {
+            section.run(lease.fencingToken());
+        }
+    }
+
+    @Override
+    public void register(Instance instance) throws InterruptedException {
+        registrations.add(coordinator
+                .registry(REGISTRY)
+                .register(SERVICE, ServiceInstance.of(instance.id(), instance.address(), instance.port())));
+    }
+
+    @Override
+    public Instances watch(Runnable changed) throws InterruptedException {
+        View<List<ServiceInstance>> view = coordinator.registry(REGISTRY).watch(SERVICE);
+        view.onChange(_ -> changed.run());
+        return () -> view.get().stream()
+                .map(instance -> new Instance(instance.id(), instance.address(), instance.port()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        registrations.forEach(Registration::close);
+        coordinator.close();
+    }
+}

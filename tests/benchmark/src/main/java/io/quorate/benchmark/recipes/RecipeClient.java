@@ -1,0 +1,54 @@
+package io.quorate.benchmark.recipes;
+
+import java.time.Duration;
+import java.util.List;
+
+/// One session of a client library.
+interface RecipeClient extends AutoCloseable {
+    Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
+
+    /// The path of the lock.
+    String LOCK = "/locks/report";
+
+    /// The path of the registry.
+    String REGISTRY = "/services";
+
+    /// The only service in the registry.
+    String SERVICE = "orders";
+
+    record Instance(String id, String address, int port) {}
+
+    @FunctionalInterface
+    interface Connector {
+        /// Blocks until the session is established.
+        ///
+        /// @param number distributes the clients evenly over the servers
+        RecipeClient connect(int number) throws Exception;
+    }
+
+    @FunctionalInterface
+    interface CriticalSection {
+        /// @param ticket the position in the lock's queue, which must rise from holder to holder
+        void run(long ticket);
+    }
+
+    @FunctionalInterface
+    interface Instances {
+        /// The instances that the consumer knows now, without a request.
+        List<Instance> get();
+    }
+
+    /// Acquires the lock, runs the section, and releases the lock.
+    void withLock(CriticalSection section) throws Exception;
+
+    /// Registers an instance until this client is closed.
+    void register(Instance instance) throws Exception;
+
+    /// Watches the service until this client is closed.
+    ///
+    /// @param changed is called after the view has changed
+    Instances watch(Runnable changed) throws Exception;
+
+    @Override
+    void close();
+}

@@ -1,0 +1,47 @@
+package io.quorate.benchmark.recipes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.time.Duration;
+import java.util.List;
+
+/// The process of a {@link Scenario}, which a {@link ScenarioProcess} controls.
+///
+/// The arguments are a {@link Library}, the servers with commas between them, and either `lock CONTENDERS` or
+/// `registry INSTANCES CONSUMERS`. Each line of input is a duration in milliseconds, and is answered by a line with a
+/// {@link Measurement}.
+public final class ScenarioMain {
+    /// Distinguishes replies from the output of the JVM's own options.
+    static final String REPLY = "reply ";
+
+    static final JsonMapper JSON = new JsonMapper();
+
+    private ScenarioMain() {}
+
+    public static void main(String[] arguments) {
+        try (Scenario scenario = scenario(List.of(arguments))) {
+            System.out.println(REPLY + "ready");
+            var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                Measurement measurement = scenario.measure(Duration.ofMillis(Long.parseLong(line)));
+                System.out.println(REPLY + JSON.writeValueAsString(measurement));
+            }
+        } catch (Exception | AssertionError e) {
+            e.printStackTrace(System.err);
+            System.exit(1);
+        }
+        System.exit(0);
+    }
+
+    private static Scenario scenario(List<String> arguments) throws Exception {
+        List<String> servers = List.of(arguments.get(1).split(",", -1));
+        RecipeClient.Connector connector = Library.valueOf(arguments.getFirst()).connector(servers);
+        int size = Integer.parseInt(arguments.get(3));
+        return arguments.get(2).equals("lock")
+                ? new LockContest(connector, size)
+                : new RegistryRestart(connector, servers.getFirst(), size, Integer.parseInt(arguments.get(4)));
+    }
+}

@@ -1,0 +1,4 @@
+<configuration>
+  <!-- Without a file, Logback prints everything that Curator and ZooKeeper log. -->
+  <root level="OFF"/>
+</configuration>

@@ -49,6 +49,11 @@ final class CommandSendingZk implements Zk {
     }
 
     @Override
+    public int follower() {
+        return Integer.parseInt(send("follower"));
+    }
+
+    @Override
     public long seed() {
         return Long.parseLong(send("seed"));
     }
@@ -116,6 +121,11 @@ final class CommandSendingZk implements Zk {
     @Override
     public void heal() {
         send("heal");
+    }
+
+    @Override
+    public void lag(int server) {
+        send("lag " + server);
     }
 
     @Override

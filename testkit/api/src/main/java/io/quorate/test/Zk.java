@@ -97,14 +97,30 @@ public interface Zk extends AutoCloseable {
     /// Blocks all traffic between clients and servers. The connections stay open.
     void cut();
 
-    /// Removes all network and disk faults, including a {@link #partition}, and undoes {@link #freeze}. Returns
-    /// when the running servers accept clients, if they form a quorum.
+    /// Removes all network and disk faults, including a {@link #partition} and a {@link #lag}, and undoes
+    /// {@link #freeze}. Returns when the running servers accept clients, if they form a quorum.
     void heal();
 
     // ---- servers
 
     /// Returns the number of the leader, or 0 if there is no leader.
     int leader();
+
+    /// Returns the lowest number of a follower that serves clients, for {@link #connectString(int)} and {@link #lag}.
+    ///
+    /// @throws IllegalStateException if there is no follower
+    default int follower() {
+        throw unsupported("follower");
+    }
+
+    /// Makes a follower lag until {@link #heal}: its clients read an old state and get no watch events. It still
+    /// counts for the quorum. It catches up, and then lags again, whenever one of its clients syncs, writes,
+    /// connects or loses its session, and when it is 64 MB behind.
+    ///
+    /// @throws IllegalArgumentException if the server is the leader
+    default void lag(int server) {
+        throw unsupported("lag");
+    }
 
     /// Crashes a server. Returns when the remaining servers accept clients, if they form a quorum.
     void kill(int server);

@@ -108,6 +108,10 @@ final class ClientConnection implements ClientChannel.Receiver {
         return session.equals(wanted) || requestedSession.equals(wanted);
     }
 
+    boolean awaitsNewSession() {
+        return phase == Phase.AWAITING_RESPONSE && requestedSession.equals(SessionId.NONE);
+    }
+
     int timeoutMillis() {
         return timeoutMillis;
     }

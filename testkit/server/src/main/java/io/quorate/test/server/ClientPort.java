@@ -105,6 +105,13 @@ final class ClientPort {
         return null;
     }
 
+    /// Whether a client of this server may be waiting for a txn of the session.
+    boolean awaitsTxnOf(SessionId session) {
+        return connection(session) != null
+                || (session.isMadeBy(server.id())
+                        && connections.values().stream().anyMatch(ClientConnection::awaitsNewSession));
+    }
+
     /// Whether all requests that were read are answered.
     boolean isIdle() {
         return connections.values().stream().allMatch(ClientConnection::isIdle);

@@ -25,8 +25,10 @@ public final class Commands implements UnaryOperator<String>, Closeable {
               black-hole SESSION         block all traffic of one client; it notices when it times out
               cut-off-unnoticed SESSION  like black-hole, but its pings are answered, so it never notices
               partition SERVER...        partition these servers from the others
+              lag SERVER                 keep a follower stale until one of its clients syncs, writes or connects
               heal                       remove all faults above, and unfreeze the clock
               leader                     return the number of the leader, or 0
+              follower                   return the number of a follower
               kill SERVER                crash a server
               stop SERVER                shut down a server; with --keep-connections, a leader hands over first
               restart [SERVER]           restart one server or all, with the same data and ports
@@ -68,6 +70,7 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "secure-connect-string" -> ensemble.secureConnectString();
             case "server-of _" -> ensemble.serverOf(Arguments.number(argument));
             case "leader" -> ensemble.leader();
+            case "follower" -> ensemble.follower();
             // A string, because a JavaScript number cannot hold 64 bits.
             case "seed" -> String.valueOf(ensemble.seed());
             default -> {
@@ -99,6 +102,7 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "cut-off _" -> ensemble.isolate(Arguments.number(argument), Isolation.DISCONNECTED);
             case "black-hole _" -> ensemble.isolate(Arguments.number(argument), Isolation.BLACK_HOLE);
             case "cut-off-unnoticed _" -> ensemble.isolate(Arguments.number(argument), Isolation.UNNOTICED);
+            case "lag _" -> ensemble.lag(Arguments.server(argument));
             case "heal" -> ensemble.heal();
             case "kill _" -> ensemble.kill(Arguments.server(argument));
             case "stop _" -> ensemble.stop(Arguments.server(argument));

@@ -25,7 +25,7 @@ final class Ensemble implements AutoCloseable {
     private static final long SETTLE_TIMEOUT_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Timeline timeline = new Timeline(System.currentTimeMillis());
-    private final PeerNetwork peers = new PeerNetwork(timeline);
+    private final PeerNetwork peers;
     private final Faults faults;
     private final List<InProcessServer> servers = new ArrayList<>();
     private final Sessions sessions;
@@ -33,6 +33,7 @@ final class Ensemble implements AutoCloseable {
 
     private Ensemble(EnsembleOptions options, Selector selector) {
         faults = new Faults(options.seed());
+        peers = new PeerNetwork(timeline, faults);
         List<Path> directories = options.directories();
         for (int id = 1; id <= options.servers(); id++) {
             ServerDisk disk = directories.isEmpty() ? new MemoryDisk() : new FileDisk(directories.get(id - 1));
@@ -168,6 +169,26 @@ final class Ensemble implements AutoCloseable {
     /// Returns the number of the leader, or 0 if there is no leader.
     int leader() {
         return thread.get(() -> number(currentLeader()));
+    }
+
+    /// Returns the lowest number of a follower that serves clients.
+    int follower() {
+        return thread.get(() -> number(servers.stream()
+                .filter(server -> server.isServing() && !server.isLeading())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("there is no follower; "
+                        + (servers.size() == 1 ? "start several servers" : "restart servers, or heal"))))); 
+    }
+
+    /// Makes a server apply txns only when one of its clients waits for the leader, until {@link #heal}.
+    void lag(int server) {
+        InProcessServer lagging = server(server);
+        thread.run(() -> {
+            if (lagging.isLeading()) {
+                throw new IllegalArgumentException("server " + server + " is the leader; only a follower can lag");
+            }
+            faults.lag(lagging.id());
+        });
     }
 
     private static int number(@Nullable InProcessServer server) {

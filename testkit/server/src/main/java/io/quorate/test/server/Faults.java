@@ -1,17 +1,21 @@
 package io.quorate.test.server;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// The active faults of the client network and of the servers' disks.
+/// The active faults of the client network, of followers and of the servers' disks.
 final class Faults {
     private final long seed;
     private final SplittableRandom random;
     private final Map<SessionId, Isolated> isolatedSessions = new HashMap<>();
+    private final Set<ServerId> laggingServers = new HashSet<>();
     private long delayNanos;
     private long reorderNanos;
     private long diskNanos;
@@ -92,6 +96,15 @@ final class Faults {
         isolatedSessions.put(session, isolated);
     }
 
+    /// Whether the server lags whenever it is a follower.
+    boolean lags(ServerId server) {
+        return laggingServers.contains(server);
+    }
+
+    void lag(ServerId server) {
+        laggingServers.add(server);
+    }
+
     void loseReplies(double probability) {
         replyLoss = probability;
         wasRandom |= probability > 0;
@@ -116,6 +129,7 @@ final class Faults {
     void heal() {
         cut = false;
         isolatedSessions.clear();
+        laggingServers.clear();
         losesWriteReply = false;
         delayNanos = 0;
         reorderNanos = 0;

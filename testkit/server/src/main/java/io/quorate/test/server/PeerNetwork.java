@@ -15,10 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The in-memory network between servers. Delivers messages in order and simulates partitions.
+/// The in-memory network between servers. Delivers messages in order, and simulates partitions and lag.
 final class PeerNetwork {
     /// The interval between attempts to connect to a leader.
     private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -29,8 +28,12 @@ final class PeerNetwork {
     private record Route(InProcessServer from, InProcessServer to) {}
 
     private final Timeline timeline;
+    private final Faults faults;
     private final Map<ServerId, InProcessServer> servers = new LinkedHashMap<>();
     private final Map<End, End> links = new LinkedHashMap<>();
+
+    /// The links of lagging followers, by their learner ends.
+    private final Map<End, LaggingLink> lagging = new LinkedHashMap<>();
 
     /// The learner ends of links that are still connecting.
     private final Set<End> connecting = new HashSet<>();
@@ -44,8 +47,9 @@ final class PeerNetwork {
     private int partitions;
     private long accepted;
 
-    PeerNetwork(Timeline timeline) {
+    PeerNetwork(Timeline timeline, Faults faults) {
         this.timeline = timeline;
+        this.faults = faults;
     }
 
     void add(InProcessServer server) {
@@ -70,6 +74,8 @@ final class PeerNetwork {
 
     void heal() {
         sides.clear();
+        lagging.values().forEach(LaggingLink::catchUp);
+        lagging.clear();
         resendNotifications();
     }
 
@@ -142,20 +148,29 @@ final class PeerNetwork {
     }
 
     void send(InProcessServer from, LinkId link, PeerMessage message) {
-        deliver(new End(from, link), to -> switch (message) {
-            case PeerMessage.FromLearner fromLearner -> new Event.FromLearner(to, fromLearner);
-            case PeerMessage.FromLeader fromLeader -> new Event.FromLeader(to, fromLeader);
-        });
+        End to = links.get(new End(from, link));
+        if (to == null) {
+            return;
+        }
+        switch (message) {
+            case PeerMessage.FromLearner fromLearner -> to.server().post(new Event.FromLearner(to.link(), fromLearner));
+            case PeerMessage.FromLeader fromLeader -> sendToLearner(to, fromLeader);
+        }
+    }
+
+    private void sendToLearner(End to, PeerMessage.FromLeader message) {
+        if (faults.lags(to.server().id()) && to.server().isServing()) {
+            lagging.computeIfAbsent(to, end -> new LaggingLink(end.server(), end.link()))
+                    .deliver(message);
+        } else {
+            to.server().post(new Event.FromLeader(to.link(), message));
+        }
     }
 
     void sendSnapshot(InProcessServer from, LinkId link, Tree tree) {
-        deliver(new End(from, link), to -> new Event.SnapshotReceived(to, tree));
-    }
-
-    private void deliver(End local, Function<LinkId, Event> event) {
-        End remote = links.get(local);
-        if (remote != null) {
-            remote.server().post(event.apply(remote.link()));
+        End to = links.get(new End(from, link));
+        if (to != null) {
+            to.server().post(new Event.SnapshotReceived(to.link(), tree));
         }
     }
 
@@ -165,6 +180,7 @@ final class PeerNetwork {
         connecting.remove(local);
         if (remote != null) {
             links.remove(remote);
+            lagging.keySet().retainAll(links.keySet());
             remote.server().post(new Event.LinkLost(remote.link()));
         }
     }
@@ -174,6 +190,7 @@ final class PeerNetwork {
         all.forEach((local, remote) -> {
             if (isBroken.test(local, remote)) {
                 links.remove(local);
+                lagging.remove(local);
                 local.server().post(new Event.LinkLost(local.link()));
             }
         });

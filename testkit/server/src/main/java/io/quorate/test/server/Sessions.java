@@ -47,10 +47,11 @@ final class Sessions {
         }
     }
 
+    /// A lagging follower may still know the session.
     boolean hasEnded(SessionId session) {
         return serverOf(session) == null
                 && servers.stream()
-                        .filter(InProcessServer::isServing)
+                        .filter(server -> server.isLeading() || (server.isServing() && !faults.lags(server.id())))
                         .allMatch(server -> server.replica().tree().sessions().get(session) == null);
     }
 

@@ -2,6 +2,7 @@ package io.quorate.test;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,11 @@ final class CommandSendingZk implements Zk {
 
     private String send(String command) {
         return commands.apply(command);
+    }
+
+    /// A time that overflows is sent as the largest one, which the command rejects.
+    private static String argument(Duration time) {
+        return TimeUnit.NANOSECONDS.convert(time) + "ns";
     }
 
     @Override
@@ -85,7 +91,7 @@ final class CommandSendingZk implements Zk {
 
     @Override
     public void delay(Duration delay) {
-        send("delay " + delay.toNanos() + "ns");
+        send("delay " + argument(delay));
     }
 
     @Override
@@ -105,12 +111,12 @@ final class CommandSendingZk implements Zk {
 
     @Override
     public void reorder(Duration maxDelay) {
-        send("reorder " + maxDelay.toNanos() + "ns");
+        send("reorder " + argument(maxDelay));
     }
 
     @Override
     public void slowDisk(Duration flushTime) {
-        send("slow-disk " + flushTime.toNanos() + "ns");
+        send("slow-disk " + argument(flushTime));
     }
 
     @Override
@@ -155,7 +161,7 @@ final class CommandSendingZk implements Zk {
 
     @Override
     public void advance(Duration time) {
-        send("advance " + time.toNanos() + "ns");
+        send("advance " + argument(time));
     }
 
     @Override

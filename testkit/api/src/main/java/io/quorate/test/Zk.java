@@ -148,7 +148,8 @@ public interface Zk extends AutoCloseable {
     // ---- time
 
     /// Advances the servers' clock without waiting. TTL znodes, empty containers and the sessions of
-    /// disconnected clients expire as they would in that time.
+    /// disconnected clients expire as they would in that time. Connected clients stay connected. The time can be
+    /// up to a year: the clock jumps over the periods in which nothing would happen.
     void advance(Duration time);
 
     /// Stops the servers' clock, so that only {@link #advance} moves it. By default, the clock follows real time.

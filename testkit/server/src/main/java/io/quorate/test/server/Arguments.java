@@ -54,7 +54,6 @@ final class Arguments {
             default -> TimeUnit.DAYS;
         };
         Duration time = Duration.ofNanos(unit.toNanos(number(parts.group(1))));
-        // The servers process every tick, so a longer time would take too long to simulate.
         if (time.isNegative() || time.toDays() > 366) {
             throw new IllegalArgumentException("invalid time '" + word + "'; expected 0 to a year");
         }

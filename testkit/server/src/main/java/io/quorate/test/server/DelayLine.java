@@ -17,8 +17,8 @@ final class DelayLine {
         if (nanos == 0 && waiting.isEmpty()) {
             task.run();
         } else {
-            waiting.add(new Delayed(timeline.nowNanos() + nanos, task));
-            timeline.schedule(nanos, () -> runUntil(timeline.nowNanos()));
+            waiting.add(new Delayed(timeline.elapsedNanos() + nanos, task));
+            timeline.scheduleDelay(nanos, () -> runUntil(timeline.elapsedNanos()));
         }
     }
 

@@ -289,7 +289,7 @@ final class Ensemble implements AutoCloseable {
     /// Advances the clock and runs all tasks that become due. TTL znodes, empty containers and the sessions of
     /// disconnected clients expire. Connected clients keep their sessions.
     void advance(Duration time) {
-        thread.run(() -> timeline.advance(time.toNanos()));
+        thread.run(() -> new FastForward(servers, timeline).advance(time.toNanos()));
     }
 
     /// Stops the clock, so that only {@link #advance} moves it.

@@ -8,6 +8,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Settings;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.ReplicaSettings;
 import io.quorate.runtime.clients.SaslExchanges;
@@ -45,6 +46,7 @@ final class InProcessServer {
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
     private final Effects effects = new Effects();
     private @Nullable ServerConfig config;
+    private @Nullable Settings settings;
     private @Nullable Configurations savedConfigurations;
     private @Nullable Login login;
     private @Nullable SaslExchanges sasl;
@@ -82,10 +84,15 @@ final class InProcessServer {
     /// Called once the ports of all servers are known.
     void configure(ServerConfig parsed) {
         config = parsed;
+        settings = ReplicaSettings.of(parsed, seed);
     }
 
     ServerConfig config() {
         return Objects.requireNonNull(config);
+    }
+
+    Settings settings() {
+        return Objects.requireNonNull(settings);
     }
 
     /// Returns this server's view of the membership.
@@ -118,6 +125,11 @@ final class InProcessServer {
         return replica != null && replica.status().holding();
     }
 
+    /// Whether a slow disk has writes to complete.
+    boolean awaitsDisk() {
+        return !diskQueue.isEmpty();
+    }
+
     boolean isLeading() {
         return replica != null && replica.status().serving() && replica.status().state() == ServerState.LEADING;
     }
@@ -144,7 +156,7 @@ final class InProcessServer {
             throw new IllegalStateException("server " + id + " cannot start: " + e.getMessage(), e);
         }
         startMillis = Math.max(timeline.wallMillis(), startMillis + 1);
-        Replica started = new Replica(ReplicaSettings.of(config(), seed), configurations(), recovered, startMillis);
+        Replica started = new Replica(settings(), configurations(), recovered, startMillis);
         replica = started;
         started.start(now(), effects);
         execute(effects.drain());

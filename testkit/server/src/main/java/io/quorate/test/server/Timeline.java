@@ -6,6 +6,12 @@ import java.util.function.BooleanSupplier;
 
 /// The servers' virtual clock and task scheduler. Tasks run in order, each at exactly its virtual time, however
 /// busy the machine is. A lack of CPU time therefore never causes a timeout between servers.
+///
+/// | time | used for | omits |
+/// | --- | --- | --- |
+/// | {@link #nowNanos} | the servers' timeouts | {@link #jump} |
+/// | {@link #wallMillis} | the times of znodes, TTLs | {@link #skipUntil} |
+/// | {@link #elapsedNanos} | injected delays | nothing |
 final class Timeline {
     /// The initial value of the clock. It is arbitrary, so the servers must not rely on 0.
     private static final long INITIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -18,13 +24,19 @@ final class Timeline {
         }
     }
 
-    private final PriorityQueue<ScheduledTask> queue = new PriorityQueue<>();
+    /// By {@link #nowNanos}.
+    private final PriorityQueue<ScheduledTask> timers = new PriorityQueue<>();
+
+    /// By {@link #elapsedNanos}.
+    private final PriorityQueue<ScheduledTask> delays = new PriorityQueue<>();
+
     private final long startMillis;
     private long nowNanos = INITIAL_NANOS;
 
     /// The time skipped by {@link #skipUntil}, which does not count as wall-clock time.
     private long skippedNanos = INITIAL_NANOS;
 
+    private long jumpedNanos;
     private long scheduled;
     private boolean frozen;
 
@@ -37,19 +49,40 @@ final class Timeline {
         return nowNanos;
     }
 
+    long elapsedNanos() {
+        return nowNanos + jumpedNanos;
+    }
+
     long wallMillis() {
-        return startMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - skippedNanos);
+        return startMillis + TimeUnit.NANOSECONDS.toMillis(elapsedNanos() - skippedNanos);
     }
 
     /// Schedules a task. Tasks with the same due time run in the order in which they were scheduled.
     void schedule(long nanos, Runnable task) {
-        queue.add(new ScheduledTask(Math.max(nowNanos + nanos, nowNanos), scheduled++, task));
+        timers.add(new ScheduledTask(Math.max(nowNanos + nanos, nowNanos), scheduled++, task));
+    }
+
+    /// Like {@link #schedule}, but a {@link #jump} brings the task nearer.
+    void scheduleDelay(long nanos, Runnable task) {
+        delays.add(new ScheduledTask(elapsedNanos() + nanos, scheduled++, task));
+    }
+
+    /// Returns `Long.MAX_VALUE` if there is no delay.
+    long nanosUntilNextDelayEnds() {
+        return delays.isEmpty() ? Long.MAX_VALUE : delays.element().atNanos() - elapsedNanos();
+    }
+
+    private long nanosUntilNextTimer() {
+        return timers.isEmpty() ? Long.MAX_VALUE : timers.element().atNanos() - nowNanos;
+    }
+
+    private long nanosUntilDue() {
+        return Math.min(nanosUntilNextTimer(), nanosUntilNextDelayEnds());
     }
 
     /// Returns the real time until the next task is due, or `Long.MAX_VALUE` if no task becomes due by waiting.
     long nanosUntilNextTask() {
-        ScheduledTask next = queue.peek();
-        long nanos = next == null ? Long.MAX_VALUE : next.atNanos() - nowNanos;
+        long nanos = nanosUntilDue();
         return nanos > 0 && frozen ? Long.MAX_VALUE : nanos;
     }
 
@@ -66,19 +99,26 @@ final class Timeline {
     /// Advances the clock and runs all tasks that become due.
     void advance(long nanos) {
         long end = nowNanos + nanos;
-        while (!queue.isEmpty() && queue.element().atNanos() <= end) {
+        while (nanosUntilDue() <= end - nowNanos) {
             runNextTask();
         }
         nowNanos = end;
     }
 
-    /// Runs tasks, jumping from one due time to the next, until `done` is true. The wall clock does not advance.
+    /// Advances the wall clock and the delays, while the servers' timeouts stand still. Runs no task.
+    ///
+    /// @param nanos at most {@link #nanosUntilNextDelayEnds}
+    void jump(long nanos) {
+        jumpedNanos += nanos;
+    }
+
+    /// Runs tasks, going from one due time to the next, until `done` is true. The wall clock does not advance.
     ///
     /// @return false if `done` did not become true within `maxNanos`
     boolean skipUntil(BooleanSupplier done, long maxNanos) {
         long end = nowNanos + maxNanos;
         while (!done.getAsBoolean()) {
-            if (queue.isEmpty() || queue.element().atNanos() > end) {
+            if (nanosUntilDue() > end - nowNanos) {
                 return false;
             }
             long before = nowNanos;
@@ -89,8 +129,9 @@ final class Timeline {
     }
 
     private void runNextTask() {
-        ScheduledTask due = queue.remove();
-        nowNanos = due.atNanos();
-        due.task().run();
+        int order = Long.compare(nanosUntilNextTimer(), nanosUntilNextDelayEnds());
+        boolean isTimer = order == 0 ? timers.element().number() < delays.element().number() : order < 0;
+        nowNanos += nanosUntilDue();
+        (isTimer ? timers : delays).remove().task().run();
     }
 }

@@ -40,6 +40,21 @@ final class TimelineTest {
     }
 
     @Test
+    void aJumpAdvancesDelaysAndTheWallClockButNoTimer() {
+        timeline.schedule(10, () -> record("timer"));
+        timeline.scheduleDelay(5_000_010, () -> record("delay"));
+        timeline.schedule(10, () -> record("later timer"));
+
+        timeline.jump(5_000_000);
+        timeline.advance(9);
+        assertThat(log).isEmpty();
+        timeline.advance(1);
+
+        assertThat(log).containsExactly("timer at 10", "delay at 10", "later timer at 10");
+        assertThat(timeline.wallMillis()).isEqualTo(5);
+    }
+
+    @Test
     void skippedTimeDoesNotAdvanceTheWallClock() {
         timeline.schedule(3_000_000_000L, () -> record("elected"));
         assertThat(timeline.skipUntil(() -> !log.isEmpty(), 2_000_000_000L)).isFalse();

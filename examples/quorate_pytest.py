@@ -129,7 +129,7 @@ class Zk:
         self.command("partition", *servers)
 
     def heal(self):
-        """Removes all faults of the network and of the disks, and unfreezes the clock."""
+        """Removes all faults of the network, of followers and of the disks, and unfreezes the clock."""
         self.command("heal")
 
     # ---- servers
@@ -137,6 +137,14 @@ class Zk:
     def leader(self):
         """Returns the number of the leader, or 0."""
         return self.command("leader")
+
+    def follower(self):
+        """Returns the number of a follower."""
+        return self.command("follower")
+
+    def lag(self, server):
+        """Keeps a follower stale until one of its clients syncs, writes or connects."""
+        self.command("lag", server)
 
     def kill(self, server):
         """Crashes a server."""

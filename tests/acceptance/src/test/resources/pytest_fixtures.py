@@ -53,7 +53,7 @@ def test_each_command_is_a_method(shared_zk, monkeypatch):
         try:
             method(*(values[parameter] for parameter in inspect.signature(method).parameters))
         except (ValueError, RuntimeError) as error:
-            assert re.search("session 0x12|TLS is not configured", str(error))
+            assert re.search("session 0x12|TLS is not configured|is the leader", str(error))
         send("heal")
         send("restart")
     assert set(sent) == names

@@ -24,7 +24,10 @@ final class AdvanceTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "3, 0", "3, 5000", "5, 5000"})
     void aCenturyDisturbsNoClientAndNoLeader(int servers, int holdMillis) throws Exception {
-        try (Zk zk = Zk.builder().servers(servers).set("maxClientHoldMillis", holdMillis).start();
+        try (Zk zk = Zk.builder()
+                        .servers(servers)
+                        .set("maxClientHoldMillis", holdMillis)
+                        .start();
                 var client = new StockClient(zk.connectString(1))) {
             zk.freeze();
             client.create("/before", CreateMode.EPHEMERAL);

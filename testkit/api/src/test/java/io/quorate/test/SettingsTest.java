@@ -126,6 +126,16 @@ final class SettingsTest {
                     .isInstanceOf(KeeperException.NoAuthException.class);
             assertThat(StockClient.fourLetterWord(zk.secureConnectString(), "ruok\n"))
                     .isEmpty();
+
+            // Ping replies overtake the held watch event, which must not break the order of TLS records.
+            secure.zooKeeper.exists("/late", true);
+            zk.cutOffUnnoticed(secure.session());
+            plain.create("/late", CreateMode.PERSISTENT);
+            var held = secure.createAsync("/late/own", CreateMode.PERSISTENT);
+            zk.cutOffUnnoticed(secure.session());
+            zk.heal();
+            assertThat(secure.next().getPath()).isEqualTo("/late");
+            assertThat(held.get()).isEqualTo("/late/own");
         }
     }
 

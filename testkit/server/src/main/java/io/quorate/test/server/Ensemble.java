@@ -177,7 +177,7 @@ final class Ensemble implements AutoCloseable {
                 .filter(server -> server.isServing() && !server.isLeading())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("there is no follower; "
-                        + (servers.size() == 1 ? "start several servers" : "restart servers, or heal"))))); 
+                        + (servers.size() == 1 ? "start several servers" : "restart servers, or heal")))));
     }
 
     /// Makes a server apply txns only when one of its clients waits for the leader, until {@link #heal}.

@@ -129,7 +129,8 @@ final class FastForward {
         for (var paths : List.of(tree.containers(), tree.ttls())) {
             for (Map.Entry<String, Boolean> path : paths) {
                 Znode znode = Objects.requireNonNull(tree.find(path.getKey()));
-                millis = Math.min(millis, millisUntilDeletion(znode, leader.settings().cleaner()));
+                millis = Math.min(
+                        millis, millisUntilDeletion(znode, leader.settings().cleaner()));
             }
         }
         return millis;

@@ -130,7 +130,8 @@ final class Timeline {
 
     private void runNextTask() {
         int order = Long.compare(nanosUntilNextTimer(), nanosUntilNextDelayEnds());
-        boolean isTimer = order == 0 ? timers.element().number() < delays.element().number() : order < 0;
+        boolean isTimer =
+                order == 0 ? timers.element().number() < delays.element().number() : order < 0;
         nowNanos += nanosUntilDue();
         (isTimer ? timers : delays).remove().task().run();
     }

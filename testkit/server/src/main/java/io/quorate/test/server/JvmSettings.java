@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Java has only one of each per process. Servers read them when they start, which happens only during a command. So
 /// each command installs the settings of its ensemble, and commands that need different settings take turns.
+/// Kerberos also reads its configuration when a client logs in, and then finds the one that was installed last.
 final class JvmSettings {
     private static final String JAAS_FILE = "java.security.auth.login.config";
 

@@ -10,8 +10,8 @@ import org.apache.zookeeper.data.Stat;
 /// An election with Curator; needs Java 17 or newer. Run it in two terminals: only the leader writes reports.
 /// Pause the leader for 15 seconds (Ctrl-Z, then `fg`): the other takes over, and the first campaigns again.
 ///
-///     mvn -q -f examples compile exec:java -Dexec.mainClass=Election -Dexec.args="127.0.0.1:2181 host-1"
-///     mvn -q -f examples compile exec:java -Dexec.mainClass=Election -Dexec.args="127.0.0.1:2181 host-2"
+///     mvn -q -f examples compile exec:java -Dexec.mainClass=Election -Dexec.args="127.0.0.1:2181 alpha"
+///     mvn -q -f examples compile exec:java -Dexec.mainClass=Election -Dexec.args="127.0.0.1:2181 beta"
 public class Election {
     static final String REPORT = "/examples/report";
 

@@ -2,8 +2,8 @@
 # An election with kazoo (`pip install kazoo`). Run it in two terminals: only the leader writes reports.
 # Pause the leader for 15 seconds (Ctrl-Z, then `fg`): the other takes over, and the first campaigns again.
 #
-#     python3 examples/election.py 127.0.0.1:2181 host-1
-#     python3 examples/election.py 127.0.0.1:2181 host-2
+#     python3 examples/election.py 127.0.0.1:2181 alpha
+#     python3 examples/election.py 127.0.0.1:2181 beta
 import sys
 import time
 

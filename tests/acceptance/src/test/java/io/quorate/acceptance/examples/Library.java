@@ -6,6 +6,7 @@ import java.util.Locale;
 
 /// A client library. Each has the examples `Lock`, `Election` and `Registry`, which print the same lines.
 enum Library {
+    QUORATE,
     CURATOR,
     KAZOO;
 
@@ -14,6 +15,7 @@ enum Library {
     Path source(String example) {
         return EXAMPLES.resolve(
                 switch (this) {
+                    case QUORATE -> "client/src/main/java/" + example + "Example.java";
                     case CURATOR -> example + ".java";
                     case KAZOO -> example.toLowerCase(Locale.ROOT) + ".py";
                 });
@@ -21,7 +23,7 @@ enum Library {
 
     /// The oldest Java that the comments of the examples allow.
     int javaRelease() {
-        return 17;
+        return this == QUORATE ? 21 : 17;
     }
 
     /// The path of a znode of the lock or the election.

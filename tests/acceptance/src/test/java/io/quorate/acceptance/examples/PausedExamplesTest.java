@@ -3,6 +3,7 @@ package io.quorate.acceptance.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
@@ -15,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,7 +33,39 @@ final class PausedExamplesTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
+    @TempDir
+    static Path repository;
+
     private Member server;
+
+    /// A Maven repository with the client of this build, and links to the user's libraries. So nothing is installed
+    /// in the user's repository.
+    @BeforeAll
+    static void installClient() throws IOException {
+        String version = Archive.file().getFileName().toString().replaceAll("^quorate-|.tar.gz$", "");
+        for (String module : List.of("", "core", "sasl", "client")) {
+            String artifact = module.isEmpty() ? "quorate" : "quorate-" + module;
+            String name = artifact + "-" + version;
+            Path folder = Files.createDirectories(repository.resolve(Path.of("io/quorate", artifact, version)));
+            Files.copy(Archive.CHECKOUT.resolve(module).resolve("pom.xml"), folder.resolve(name + ".pom"));
+            if (!module.isEmpty()) {
+                Files.copy(Archive.unpackedOnce().resolve("lib/" + name + ".jar"), folder.resolve(name + ".jar"));
+            }
+        }
+        // Surefire sets this property.
+        Path users =
+                Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
+        for (String group : List.of("", "io")) {
+            try (Stream<Path> entries = Files.list(users.resolve(group))) {
+                for (Path entry : entries.toList()) {
+                    Path link = repository.resolve(users.relativize(entry));
+                    if (!Files.exists(link)) {
+                        Files.createSymbolicLink(link, entry);
+                    }
+                }
+            }
+        }
+    }
 
     @BeforeEach
     void copyExamplesAndStartServer() throws IOException {
@@ -123,7 +158,7 @@ final class PausedExamplesTest {
         Command command = Command.of("bash", "-c", "exec " + line.replace(ADDRESS, server.address()))
                 .with("PATH", "/usr/bin:" + System.getenv("PATH"))
                 .with("JAVA_HOME", java.orElseThrow().toString())
-                .with("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+                .with("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + repository);
         return testbed.closing(RunningExample.asProcess(command, testbed.directory()));
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.zookeeper.CreateMode.EPHEMERAL;
 import static org.apache.zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +45,7 @@ final class RecipeExamplesTest {
     @BeforeAll
     static void compile() throws IOException {
         Path system = Files.writeString(classes.resolve("System.java"), RunningExample.SYSTEM_SOURCE);
-        for (Library library : List.of(Library.CURATOR)) {
+        for (Library library : List.of(Library.QUORATE, Library.CURATOR)) {
             Javac.compile(
                     "--release",
                     library.javaRelease(),
@@ -149,31 +150,46 @@ final class RecipeExamplesTest {
 
     @Test
     void allLibrariesListEachOtherComeBackAndSayWhenTheyAreStale() throws Exception {
+        // Each instance finds the znode that it had before a restart.
+        StockClient earlier = testbed.closing(StockClient.connect(zk.connectString(), 60_000));
+        for (String parent : List.of("/examples", "/examples/services", ORDERS)) {
+            earlier.create(parent);
+        }
         var examples = new ArrayList<RunningExample>();
         var ids = new ArrayList<String>();
         for (Library library : Library.values()) {
-            String port = Integer.toString(8001 + ids.size());
-            examples.add(start(library, "Registry", port));
-            ids.add("127.0.0.1:" + port);
+            int port = 8001 + ids.size();
+            String id = "127.0.0.1:" + port;
+            String json = """
+                    {"name":"orders","id":"%s","address":"127.0.0.1","port":%d,"serviceType":"DYNAMIC"}\
+                    """.formatted(id, port);
+            earlier.zk().create(ORDERS + "/" + id, json.getBytes(UTF_8), OPEN_ACL_UNSAFE, EPHEMERAL);
+            examples.add(start(library, "Registry", Integer.toString(port)));
+            ids.add(id);
         }
+        examples.forEach(example -> example.awaitLatest("orders: ", ids.toString()));
+
+        earlier.close();
+        awaitRegistered(ids);
+        for (String id : ids) {
+            expireOwnerOf(ORDERS + "/" + id);
+        }
+        awaitRegistered(ids);
+        // A new instance shows that the lists still follow the registry.
+        examples.add(start(Library.KAZOO, "Registry", "8009"));
+        ids.add("127.0.0.1:8009");
         examples.forEach(example -> example.awaitLatest("orders: ", ids.toString()));
 
         zk.kill(1);
         examples.forEach(example -> example.awaitLatest("orders: ", ids + " (stale)"));
         zk.restart(1);
         examples.forEach(example -> example.awaitLatest("orders: ", ids.toString()));
+    }
 
-        Eventually.holds("the operator is connected", () -> operator.exists(ORDERS, false) != null);
-        for (String id : ids) {
-            expireOwnerOf(ORDERS + "/" + id);
-        }
+    private void awaitRegistered(List<String> ids) {
         Eventually.passes(
                 "all are registered again",
                 () -> assertThat(operator.getChildren(ORDERS, false)).containsExactlyInAnyOrderElementsOf(ids));
-        // A new instance shows that the lists still follow the registry.
-        examples.add(start(Library.KAZOO, "Registry", "8009"));
-        ids.add("127.0.0.1:8009");
-        examples.forEach(example -> example.awaitLatest("orders: ", ids.toString()));
     }
 
     private void expireOwnerOf(String znode) throws Exception {

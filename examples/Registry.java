@@ -1,10 +1,8 @@
 import java.util.List;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryNTimes;
-import org.apache.curator.x.discovery.ServiceDiscovery;
 import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.apache.curator.x.discovery.ServiceInstance;
-import org.apache.zookeeper.KeeperException;
 
 /// A registry with Curator; needs Java 17 or newer. Run it in two terminals: each registers and lists both.
 /// Pause one for 15 seconds (Ctrl-Z, then `fg`): it disappears from the other's list, and comes back.
@@ -31,20 +29,16 @@ public class Registry {
                         .build();
                 var cache = discovery.serviceCacheBuilder().name("orders").build()) {
             client.start();
-            discovery.start();
+            discovery.start(); // registers, and again after each reconnect
             cache.start();
             String shown = "";
             while (true) {
+                // Without a connection, the cache keeps its last list.
                 boolean stale = !client.getZookeeperClient().isConnected();
                 List<String> ids = cache.getInstances().stream()
                         .map(ServiceInstance::getId)
                         .sorted()
                         .toList();
-                // Curator registers again after a reconnect. If it finds the znode of an earlier
-                // session, the registration disappears when that session expires.
-                if (!stale && !ids.contains(self.getId())) {
-                    register(discovery, self);
-                }
                 String line = "orders: " + ids + (stale ? " (stale)" : "");
                 if (!line.equals(shown)) {
                     System.out.println(line);
@@ -52,14 +46,6 @@ public class Registry {
                 }
                 Thread.sleep(200);
             }
-        }
-    }
-
-    static void register(ServiceDiscovery<Object> discovery, ServiceInstance<Object> self) throws Exception {
-        try {
-            discovery.registerService(self);
-        } catch (KeeperException e) {
-            System.err.println("Cannot register yet: " + e.getMessage());
         }
     }
 }

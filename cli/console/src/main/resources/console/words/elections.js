@@ -60,6 +60,7 @@ export const ELECTIONS = {
   "server %s has accepted epoch %d, which is higher than this leader's epoch %d": '服务器 %s 已承诺 epoch %s，比本 leader 的 %s 更新',
   'no quorum of followers synchronized within initLimit': '未能及时与多数派 follower 建立连接',
   'server %s voted for it, but is looking for a leader again': '投票给它的服务器 %s 又在寻找 leader',
+  'its followers have left before the epoch was established': 'epoch 建立之前，follower 已断开',
   'server %s has lost its data since it joined this epoch': '服务器 %s 加入本 epoch 后丢失了数据',
   'leader %s has a history from before the recovery': 'leader %s 的历史早于灾难恢复',
   'server %s has %s as its leader': '服务器 %s 的 leader 是 %s',

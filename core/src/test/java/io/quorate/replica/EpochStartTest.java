@@ -1,14 +1,20 @@
 package io.quorate.replica;
 
+import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Vote;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// An elected leader and its followers do not wait for each other until `initLimit`.
 class EpochStartTest {
     private static final String STEPS_DOWN = "voted for it, but is looking for a leader again";
+    private static final String FOLLOWERS_LEFT = "its followers have left before the epoch was established";
 
     private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
 
@@ -54,6 +60,90 @@ class EpochStartTest {
 
         assertThat(ensemble.explanations(3)).doesNotContain(STEPS_DOWN);
         assertThat(ensemble.leaders).containsOnlyKeys(1L);
+    }
+
+    /// The followers give up while the successor saves its new epoch, and elect another leader.
+    @Test
+    void successorStepsDownWhenItsFollowersHaveLeft() {
+        ensemble.begin();
+        ensemble.stuckDisks.add(1L);
+        ensemble.requestHandOver(3, 1);
+        ensemble.settle();
+
+        ensemble.server(2).post(new Event.PeerLost(new ServerId(1)));
+        ensemble.server(3).post(new Event.PeerLost(new ServerId(1)));
+        ensemble.settle();
+        ensemble.stuckDisks.clear();
+
+        assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(3 * LEADER_TIMEOUT_MILLIS);
+        assertThat(ensemble.explanations(1)).contains(FOLLOWERS_LEFT);
+    }
+
+    /// Without server 2, the former leader needs the successor's vote.
+    @Test
+    void successorThatHasLostItsOnlyFollowerVotesAgain() {
+        ensemble.begin();
+        ensemble.kill(2);
+        ensemble.stuckDisks.add(1L);
+        ensemble.requestHandOver(3, 1);
+        ensemble.settle();
+
+        ensemble.server(3).post(new Event.PeerLost(new ServerId(1)));
+        ensemble.settle();
+        ensemble.stuckDisks.clear();
+
+        assertThat(ensemble.passUntilServing(1, 3)).isLessThan(3 * LEADER_TIMEOUT_MILLIS);
+    }
+
+    /// A slow follower is no reason to step down, as long as it is connected.
+    @Test
+    void successorWaitsForConnectedFollowers() {
+        ensemble.begin();
+        ensemble.stuckDisks.addAll(List.of(2L, 3L));
+        ensemble.requestHandOver(3, 1);
+        ensemble.pass(5 * LEADER_TIMEOUT_MILLIS);
+
+        ensemble.stuckDisks.clear();
+
+        ensemble.passUntil(ensemble::allServe);
+        assertThat(ensemble.leaderId()).isEqualTo(1);
+        assertThat(ensemble.hasHadAnElection()).isFalse();
+    }
+
+    /// Votes and learners use different connections, so the new vote can arrive before the link is closed.
+    @Test
+    void leaderStepsDownWhenTheLinkOfAnElectorThatLooksAgainCloses() {
+        ensemble.stuckDisks.add(1L);
+        ensemble.start(1);
+        ensemble.start(2);
+        ensemble.passUntil(() -> ensemble.server(2).disk.recover().acceptedEpoch() == 1);
+        ensemble.server(2).post(lookingVote(1, 1, 2));
+        assertThat(ensemble.status(2).state()).isEqualTo(ServerState.LEADING);
+
+        ensemble.crash(1);
+        ensemble.settle();
+
+        assertThat(ensemble.status(2).state()).isEqualTo(ServerState.LOOKING);
+    }
+
+    /// Server 3 starts just as server 2 has counted its majority, and server 1 changes its vote within the round.
+    @Test
+    void leaderStepsDownWhenItsOnlyElectorHasFoundABetterCandidate() {
+        ensemble.start(1);
+        ensemble.start(2);
+        ensemble.settle();
+        ensemble.server(2).post(new Event.PeerLost(new ServerId(3)));
+        assertThat(ensemble.status(2).state()).isEqualTo(ServerState.LEADING);
+
+        ensemble.start(3);
+
+        assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(500);
+    }
+
+    private static Event lookingVote(long from, long candidate, long round) {
+        Vote vote = new Vote(new ServerId(candidate), Zxid.ZERO, round, 0);
+        return new Event.NotificationReceived(
+                new ServerId(from), new ElectionNotification(ServerState.LOOKING, vote, 2, ""));
     }
 
     /// Server 2 has the better vote, and sends it while server 1 still follows. It need not wait to repeat it.

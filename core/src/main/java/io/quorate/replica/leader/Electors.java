@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The voters that elected a leader whose epoch is not established yet. A voter that is looking again follows only
 /// a leader that already has a quorum, so the leader steps down instead of waiting for it until `initLimit`.
-/// The same holds for a voter that has another leader: its vote was outdated.
+/// The same holds for a voter that has another leader, or a better candidate: its vote was outdated.
+///
+/// A designated leader has no electors, and a vote can be lost. So a leader also steps down if a quorum was
+/// connected, and then is not for as long as a handover may take.
 public final class Electors {
     private final Settings settings;
     private final Election election;
@@ -30,8 +33,11 @@ public final class Electors {
     private final Collection<Learner> learners;
     private final long electedAtNanos;
 
-    /// The electors that have started another election, or have another leader.
+    /// The electors that have started another election, or have another leader or candidate.
     private final Set<ServerId> lost = new TreeSet<>();
+
+    private @Nullable Sentence lastLoss;
+    private long giveUpAtNanos = Long.MAX_VALUE;
 
     public Electors(ServerContext context, Collection<Learner> learners) {
         settings = context.settings();
@@ -51,35 +57,67 @@ public final class Electors {
             return null;
         }
         Vote vote = notification.vote();
+        boolean namesThisServer = vote.leader().equals(settings.self());
         if (notification.state() != ServerState.LOOKING) {
-            if (vote.leader().equals(settings.self())) {
-                return null;
+            if (!namesThisServer) {
+                lastLoss = Sentence.of("server %s has %s as its leader", voter, vote.leader());
+                lost.add(voter);
             }
-            lost.add(voter);
-            return canStillGetQuorum() ? null : Sentence.of("server %s has %s as its leader", voter, vote.leader());
+            return null;
         }
-        if (vote.round() > election.vote().round()) {
+        Sentence looksAgain = Sentence.of("server %s voted for it, but is looking for a leader again", voter);
+        boolean prefersThirdServer = !namesThisServer && !vote.leader().equals(voter);
+        if (vote.round() > election.vote().round() || prefersThirdServer) {
+            lastLoss = looksAgain;
             lost.add(voter);
         }
         int waitMillis = settings.peers().epochWaitMillis();
         boolean hasWaited = awaitsLearnerInfo
                 && waitMillis >= 0
                 && clock.nowNanos() - electedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
-        return hasWaited || (lost.contains(voter) && !canStillGetQuorum())
-                ? Sentence.of("server %s voted for it, but is looking for a leader again", voter)
+        return hasWaited ? looksAgain : null;
+    }
+
+    /// Call after each event: votes and links use different connections, so they change in any order.
+    ///
+    /// @param awaitsLearnerInfo whether the leader still waits for FOLLOWERINFO from a quorum
+    /// @return the reason to step down, or null
+    @Nullable
+    public Sentence check(boolean awaitsLearnerInfo) {
+        if (lastLoss != null && !canStillGetQuorum()) {
+            return lastLoss;
+        }
+        if (awaitsLearnerInfo || election.leadsAlone() || membership.config().isQuorum(connected())) {
+            giveUpAtNanos = Long.MAX_VALUE;
+        } else if (giveUpAtNanos == Long.MAX_VALUE) {
+            giveUpAtNanos = clock.nowNanos() + settings.failover().handOverNanos();
+        }
+        return clock.nowNanos() >= giveUpAtNanos
+                ? Sentence.of("its followers have left before the epoch was established")
                 : null;
     }
 
+    /// When {@link #check} is due.
+    public long wakeAtNanos() {
+        return giveUpAtNanos;
+    }
+
     private boolean canStillGetQuorum() {
-        Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
+        Set<ServerId> servers = connected();
         membership.configurations().voterIds().stream()
                 .filter(voter -> election.isElectedBy(voter) && !lost.contains(voter))
                 .forEach(servers::add);
+        return membership.config().isQuorum(servers) || oracle.applies();
+    }
+
+    /// This server and its learners.
+    private Set<ServerId> connected() {
+        Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
         learners.stream()
                 .filter(learner -> learner.stage() != Learner.Stage.AWAITING_ADMISSION)
                 .map(Learner::server)
                 .filter(Objects::nonNull)
                 .forEach(servers::add);
-        return membership.config().isQuorum(servers) || oracle.applies();
+        return servers;
     }
 }

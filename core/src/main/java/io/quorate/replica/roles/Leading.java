@@ -181,6 +181,9 @@ public final class Leading implements Role {
             awaitsQuorumContact = false;
             pipeline.open(broadcast);
         }
+        if (failure == null && phase != Phase.BROADCAST) {
+            failure = electors.check(phase == Phase.DISCOVERY);
+        }
         if (failure == null && phase == Phase.BROADCAST) {
             broadcast.commit();
             handOver.onCommitted();
@@ -562,7 +565,7 @@ public final class Leading implements Role {
 
         return phase == Phase.BROADCAST
                 ? Math.min(heartbeats.dueAtNanos(), broadcast.wakeAtNanos())
-                : Math.min(phaseEndsAtNanos, pingAtNanos);
+                : Math.min(Math.min(phaseEndsAtNanos, pingAtNanos), electors.wakeAtNanos());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.acceptance;
 
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.Failures;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -76,7 +77,7 @@ public final class Worker implements AutoCloseable {
     public void throwIfFailed() {
         Throwable unexpected = failure;
         if (unexpected != null) {
-            throw new AssertionError(thread.getName() + " failed", unexpected);
+            throw new AssertionError(thread.getName() + " failed: " + Failures.brief(unexpected), unexpected);
         }
     }
 

@@ -49,7 +49,8 @@ public final class Command {
         /// The output of a command that must succeed.
         public String succeeded() {
             if (exitCode != 0) {
-                throw new AssertionError("exit code " + exitCode + "\nstdout: " + out + "\nstderr: " + err);
+                throw new AssertionError("exit code " + exitCode + ": " + Failures.brief(err.isBlank() ? out : err)
+                        + "\nstdout: " + out + "\nstderr: " + err);
             }
             return out;
         }

@@ -16,6 +16,13 @@ public final class Eventually {
 
     private Eventually() {}
 
+    /// A condition has not become true in time.
+    public static final class TimedOut extends AssertionError {
+        private TimedOut(String message, @Nullable Throwable last) {
+            super(message, last);
+        }
+    }
+
     /// Returns a value once it is available. An exception means "not yet"; the last one is reported on timeout.
     @FunctionalInterface
     public interface Poll<T> {
@@ -58,7 +65,7 @@ public final class Eventually {
                     throw new AssertionError("no longer true: " + description);
                 }
             } catch (Exception e) {
-                throw new AssertionError("no longer true: " + description, e);
+                throw new AssertionError("no longer true: " + description + "; " + Failures.brief(e), e);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MILLIS));
         }
@@ -91,8 +98,8 @@ public final class Eventually {
                 last = e;
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(
-                        "timed out after " + timeout.toSeconds() + " s waiting for: " + description, last);
+                String message = "timed out after " + timeout.toSeconds() + " s waiting for: " + description;
+                throw new TimedOut(last == null ? message : message + "; last: " + Failures.brief(last), last);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
             pauseMillis = Math.min(pauseMillis * 2, maxPauseMillis);

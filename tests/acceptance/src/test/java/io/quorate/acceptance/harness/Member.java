@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Member {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final int LAST_LINES = 80;
+    private static final String STATE_CHANGED = "Peer state changed: ";
 
     private static final boolean ALL_FORKED = Boolean.getBoolean("acceptance.processes")
             || Boolean.getBoolean("tests.long")
@@ -403,6 +404,18 @@ public final class Member {
     public int awaitExit() {
         Eventually.holds(this + " exits", () -> !alive());
         return exitCode();
+    }
+
+    /// The role and phase that the server has logged last, for failure messages. ZooKeeper logs the same line.
+    String lastState() throws IOException {
+        if (!alive()) {
+            return "down";
+        }
+        return logLines().reversed().stream()
+                .filter(line -> line.contains(STATE_CHANGED))
+                .map(line -> line.substring(line.indexOf(STATE_CHANGED) + STATE_CHANGED.length()))
+                .findFirst()
+                .orElse("running");
     }
 
     /// The end of `server.log`, for failure messages.

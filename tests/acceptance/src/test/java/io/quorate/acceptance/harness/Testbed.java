@@ -1,6 +1,7 @@
 package io.quorate.acceptance.harness;
 
 import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,10 +18,11 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /// Owns a test's working directory, ensembles and other resources. As a static field it cleans up after the last
 /// test of the class, otherwise after each test. After a failure it stops the servers but keeps the directory.
-public final class Testbed implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+public final class Testbed implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, TestExecutionExceptionHandler {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Path directory = Path.of("");
     private boolean forWholeClass;
@@ -45,6 +47,25 @@ public final class Testbed implements BeforeAllCallback, BeforeEachCallback, Aft
     private static String invocation(ExtensionContext context) {
         String id = context.getUniqueId();
         return id.contains("#") ? "-" + id.substring(id.lastIndexOf('#') + 1, id.length() - 1) : "";
+    }
+
+    /// Adds what the servers were doing to a timeout, because a build server may not keep their logs.
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        if (!(failure instanceof Eventually.TimedOut)) {
+            throw failure;
+        }
+        var message = new StringBuilder(String.valueOf(failure.getMessage()));
+        for (AutoCloseable resource : open) {
+            if (resource instanceof Ensemble ensemble) {
+                for (Member member : ensemble.members()) {
+                    message.append("; server %d: %s".formatted(member.id(), member.lastState()));
+                }
+            }
+        }
+        var explained = new AssertionError(message.toString(), failure);
+        explained.setStackTrace(failure.getStackTrace());
+        throw explained;
     }
 
     @Override

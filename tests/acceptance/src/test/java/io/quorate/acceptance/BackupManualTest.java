@@ -39,6 +39,7 @@ final class BackupManualTest {
         return testbed.directory().resolve("server-" + id);
     }
 
+    /// The test expects certain epochs, so a stall of the machine must not change the leader.
     private void install() throws IOException {
         String members = IDS.stream()
                 .map(id -> "server.%d=127.0.0.1:%d:%d\n".formatted(id, Ports.reserve(), Ports.reserve()))
@@ -53,6 +54,7 @@ final class BackupManualTest {
                     tickTime=2000
                     initLimit=10
                     syncLimit=5
+                    leaderTimeoutMillis=0
                     admin.enableServer=false
                     clientPortAddress=127.0.0.1
                     clientPort=%d

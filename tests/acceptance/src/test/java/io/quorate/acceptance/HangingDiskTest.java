@@ -99,6 +99,10 @@ final class HangingDiskTest {
     void aFollowerAndAnObserverWhoseDisksHangStopServing() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);
+        for (Member member : ensemble.members()) {
+            // The quorum has no spare voter, so a short stall of the machine would end the epoch.
+            member.configure("leaderTimeoutMillis=0");
+        }
         List<Member> learners = List.of(ensemble.member(2), ensemble.member(4));
         List<HangingDisk> disks =
                 learners.stream().map(HangingDisk::new).map(testbed::closing).toList();

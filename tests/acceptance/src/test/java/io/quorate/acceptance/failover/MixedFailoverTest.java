@@ -35,10 +35,13 @@ final class MixedFailoverTest {
     }
 
     /// ZooKeeper's servers keep the usual limits. They need no HTTP server, and the jars of older releases lack it.
+    /// A stall of the machine must not cause an election, because a ZooKeeper that wins it never hands over.
     private Ensemble ensemble(List<Flavor> flavors, Map<String, String> more) throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors), Load.settings(more));
         for (Member member : ensemble.members()) {
-            if (member.flavor() != QUORATE) {
+            if (member.flavor() == QUORATE) {
+                member.configure("leaderTimeoutMillis=" + Ensemble.LEADER_TIMEOUT_MILLIS);
+            } else {
                 member.configure("admin.enableServer=false\ninitLimit=60\nsyncLimit=30");
             }
         }

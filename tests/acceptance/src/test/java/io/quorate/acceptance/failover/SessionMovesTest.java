@@ -12,6 +12,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -70,6 +71,8 @@ final class SessionMovesTest {
         move(writer, toQuorate, toZooKeeper);
         move(writer, toZooKeeper, toQuorate);
 
+        // The others are a quorum, so ZooKeeper may lag behind the writer.
+        Eventually.holds("ZooKeeper logs both moves", () -> loggedMoves(zooKeeper) >= 2);
         zooKeeper.stop();
         assertThat(loggedMoves(zooKeeper)).isEqualTo(2);
         zooKeeper.start();

@@ -6,15 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 5 : 2;
+    private static final boolean LONG = Boolean.getBoolean("tests.long");
+    private static final int SEEDS = LONG ? 5 : 1;
+
+    static IntStream sizes() {
+        return LONG ? IntStream.of(1, 2, 3, 5, 7) : IntStream.of(1, 3, 5);
+    }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 5, 7})
+    @MethodSource("sizes")
     @NotQuick
     void theSamePlanGivesTheSameRunToTheLastBit(int servers) {
         for (long seed = 1; seed <= SEEDS; seed++) {

@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DecodersTest {
     private static final long SEED = 20_261_122;
 
+    /// The inputs are the same in every run, so only the long profile tries all of them.
+    private static final int DIVISOR = Boolean.getBoolean("tests.long") ? 1 : 4;
+
     @ParameterizedTest(name = "{0}")
     @EnumSource
     void theCorpusPasses(Target target) throws Exception {
@@ -27,7 +30,7 @@ class DecodersTest {
     void mutatedInputsPass(Target target) throws Exception {
         List<byte[]> corpus = List.copyOf(Corpus.of(target).values());
         Mutator mutator = new Mutator(new RandomStreams(SEED).stream(target.targetName()), corpus);
-        for (int round = 0; round < target.testRounds(); round++) {
+        for (int round = 0; round < target.testRounds() / DIVISOR; round++) {
             take(target, mutator.next(), "round " + round);
         }
     }

@@ -8,11 +8,12 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Injects each mutation into the product and expects the simulation to detect it. A mutation that no seed
 /// detects indicates a missing check.
@@ -85,16 +86,19 @@ final class MutationTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    /// One of the protocol and one of the clients' view; the long profile adds others.
+    static Stream<String> selected() {
+        Stream<String> usual = Stream.of("009-newleader-ack-at-once", "080-read-overtakes-write");
+        Stream<String> further = Stream.of(
                 "002-leader-counts-unflushed",
-                "009-newleader-ack-at-once",
                 "031-flush-without-sync",
                 "055-touches-reported-once",
-                "066-stale-preparation",
-                "080-read-overtakes-write"
-            })
+                "066-stale-preparation");
+        return Boolean.getBoolean("tests.long") ? Stream.concat(usual, further) : usual;
+    }
+
+    @ParameterizedTest
+    @MethodSource("selected")
     @NotQuick
     void selectedMutationsAreFoundQuickly(String name) throws IOException {
         Mutation mutation = all().stream()

@@ -70,9 +70,19 @@ maven() {
     "$command" -B -ntp -Dstyle.color=never -Dmaven.compiler.fork=false "$@")
 }
 
-# maven_errors LOG
+# maven_errors LOG: the start of a failed test's message is joined into its line, since the first line is often empty.
 maven_errors() {
-  grep -aE '^\[ERROR\]|^\[WARNING\] .*\.java:' "$1" | awk '!seen[$0]++' | head -n 60 >&2
+  awk '
+    function flush() { if (line != "" && !seen[line]++) print line; line = ""; more = 0 }
+    /^\[(ERROR|WARNING|INFO)\]/ {
+      flush()
+      if (/^\[ERROR\]/ || /^\[WARNING\] .*\.java:/) line = $0
+      if (/^\[ERROR\]   [A-Z]/) more = 8
+      next
+    }
+    more > 0 && NF { more--; $1 = $1; line = line " " substr($0, 1, 160) }
+    END { flush() }
+  ' "$1" | head -n 60 >&2
 }
 
 # changed_since FILE PATH...: whether FILE is missing, or older than a main source below one of the paths.

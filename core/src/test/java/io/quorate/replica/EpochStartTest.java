@@ -4,9 +4,9 @@ import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import java.util.List;
 import org.junit.jupiter.api.Test;

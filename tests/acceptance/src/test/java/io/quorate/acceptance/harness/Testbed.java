@@ -22,7 +22,12 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /// Owns a test's working directory, ensembles and other resources. As a static field it cleans up after the last
 /// test of the class, otherwise after each test. After a failure it stops the servers but keeps the directory.
-public final class Testbed implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, TestExecutionExceptionHandler {
+public final class Testbed
+        implements BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                TestExecutionExceptionHandler {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Path directory = Path.of("");
     private boolean forWholeClass;

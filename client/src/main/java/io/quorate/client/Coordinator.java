@@ -6,6 +6,7 @@ import io.quorate.recipe.Recipes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /// Locks, elections and a service registry on ZooKeeper or Quorate. Their znodes are those of Apache Curator, so
@@ -91,12 +92,19 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /// Ends the session, and with it all leases, registrations and views. Leases that are still open are lost: their
-    /// callbacks get up to a sixth of the session timeout before others can have the locks.
+    /// callbacks get up to a sixth of the session timeout before others can have the locks. Without a connection,
+    /// locks and registrations remain until the session expires.
     @Override
     public void close() {
+        // An interrupted thread would not wait until the request is sent, and leave its locks to the session timeout.
+        boolean interrupted = Thread.interrupted();
         calls.runner.stop();
         calls.callbacks.close(calls.runner.call(Recipes::marginNanos));
+        interrupted |= Thread.interrupted();
         calls.runner.client().close();
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// The settings of a coordinator. Not thread-safe.
@@ -114,7 +122,8 @@ public final class Coordinator implements AutoCloseable {
         /// How long the locks and registrations of a dead process remain. The servers limit it, by default to
         /// between 4 and 40 seconds.
         public Builder sessionTimeout(Duration timeout) {
-            settings = settings.withSessionTimeout(Duration.ofMillis(positiveMillis(timeout)));
+            settings = settings.withSessionTimeout(
+                    Duration.ofMillis(Math.min(positiveMillis(timeout), Integer.MAX_VALUE)));
             return this;
         }
 
@@ -126,7 +135,7 @@ public final class Coordinator implements AutoCloseable {
 
         /// Adds an identity to each session, such as `user:password` in the scheme `digest`.
         public Builder auth(String scheme, byte[] secret) {
-            credentials.add(new RecipeRunner.Credentials(scheme, secret.clone()));
+            credentials.add(new RecipeRunner.Credentials(Objects.requireNonNull(scheme, "scheme"), secret.clone()));
             return this;
         }
 

@@ -9,6 +9,9 @@ import java.util.Optional;
 ///
 /// A write whose reply is lost is repeated. All methods throw a {@link LeaseLostException} once the lease has ended,
 /// and a {@link RequestException} for an error of the servers, such as a missing znode or parent.
+///
+/// Keep no data in the znode of a lock itself, or in a parent that was created for it: these are containers, which
+/// the servers delete when they have no children.
 public final class Guard {
     private static final byte[] NO_DATA = new byte[0];
 
@@ -42,7 +45,7 @@ public final class Guard {
 
     private Optional<byte[]> request(GuardedRequest.Kind kind, String path, byte[] data) throws InterruptedException {
         String outward = calls.outward(path);
-        GuardedRequest request = calls.runner.call(recipes -> recipes.guard(holder, kind, outward, data));
+        GuardedRequest request = calls.start(recipes -> recipes.guard(holder, kind, outward, data));
         return calls.await(request, outward);
     }
 }

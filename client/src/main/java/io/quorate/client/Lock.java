@@ -65,15 +65,15 @@ public final class Lock {
 
     /// Waits for the lock. With a timeout of zero it waits only for the servers, as {@link #tryAcquire} does.
     ///
-    /// @throws TimeoutException if another has the lock, or no server answers, for this long
+    /// @throws TimeoutException if another has the lock, or no server answers, for this long. Without a
+    ///     connection, its cause is a {@link RequestException}.
     public Lease acquire(Duration timeout) throws InterruptedException, TimeoutException {
         try {
             return timeout.isPositive()
                     ? acquire(TimeUnit.NANOSECONDS.convert(timeout))
                     : tryAcquire().orElseThrow(TimeoutException::new);
         } catch (TimeoutException ignored) {
-            throw new TimeoutException(calls.inward(path) + " was not acquired within "
-                    + TimeUnit.MILLISECONDS.convert(timeout) + " ms" + calls.unanswered());
+            throw calls.timedOut(path, TimeUnit.MILLISECONDS.convert(timeout));
         }
     }
 
@@ -98,13 +98,13 @@ public final class Lock {
     /// Who has the lock, for messages: it may have changed when this returns. Empty if it is free; of several
     /// holders, the first.
     public Optional<String> holder() throws InterruptedException {
-        HolderQuery query = calls.runner.call(recipes -> recipes.queryHolder(path));
+        HolderQuery query = calls.start(recipes -> recipes.queryHolder(path));
         return calls.await(query, path);
     }
 
-    private Contender contend(boolean waits) {
+    private Contender contend(boolean waits) throws InterruptedException {
         LockSpec spec = new LockSpec(path, kind, owner == null ? ThisProcess.NAME : owner, visibleToKazoo);
-        return calls.runner.call(recipes -> recipes.contend(spec, waits));
+        return calls.start(recipes -> recipes.contend(spec, waits));
     }
 
     /// A class of its own, so that the host name is looked up only if it is needed.

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Lets an application's thread wait for a recipe, and turns its failure into an exception of the API.
@@ -27,6 +28,14 @@ final class RecipeCalls {
     String outward(String path) {
         ZnodePath.check(path);
         return chroot.outward(path);
+    }
+
+    /// Starts nothing in an interrupted thread, whose caller could not know what has happened.
+    <R extends Recipe<?>> R start(Function<Recipes, R> recipe) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return runner.call(recipe);
     }
 
     /// Waits for at most the request timeout. Without a result, the recipe is cancelled.
@@ -67,14 +76,23 @@ final class RecipeCalls {
         }
     }
 
-    /// Empty, or the unreachable servers as the end of a message.
-    String unanswered() {
-        String tried = runner.client().unanswered();
-        return tried.isEmpty() ? "" : "; " + tried;
+    /// For a lock that was not acquired in time.
+    TimeoutException timedOut(String path, long millis) {
+        String inward = chroot.inward(path);
+        TimeoutException timedOut =
+                new TimeoutException(inward + " was not acquired within " + millis + " ms" + unanswered());
+        Client client = runner.client();
+        if (!client.state().isConnected()) {
+            String tried = client.unanswered();
+            timedOut.initCause(RequestException.of(Failure.CONNECTION_LOSS, inward, tried.isEmpty() ? null : tried));
+        }
+        return timedOut;
     }
 
-    String inward(String path) {
-        return chroot.inward(path);
+    /// Empty, or the unreachable servers as the end of a message.
+    private String unanswered() {
+        String tried = runner.client().unanswered();
+        return tried.isEmpty() ? "" : "; " + tried;
     }
 
     private RuntimeException translated(ExecutionException e) {

@@ -11,9 +11,11 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,6 +60,7 @@ final class RecipeRunner implements Environment {
     ///
     /// @throws RequestException if there is none within the timeout
     void connect(long timeoutMillis) throws InterruptedException {
+        long beginNanos = System.nanoTime();
         run(this::openSession);
         Client first = client();
         CompletableFuture<?> firstAuthenticated = call(ignored -> authenticated);
@@ -66,13 +69,22 @@ final class RecipeRunner implements Environment {
             throw RequestException.of(Failure.AUTH_FAILED, null, "the server rejects the credentials");
         }
         if (!state.isConnected()) {
-            String tried = first.unanswered();
-            throw RequestException.of(
-                    Failure.CONNECTION_LOSS,
-                    null,
-                    tried.isEmpty() ? "no answer within " + timeoutMillis + " ms" : tried);
+            throw noAnswer(first, timeoutMillis);
         }
-        Client.await(firstAuthenticated);
+        try {
+            long leftNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis) - (System.nanoTime() - beginNanos);
+            firstAuthenticated.get(leftNanos, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException ignored) {
+            throw noAnswer(first, timeoutMillis);
+        } catch (ExecutionException ignored) {
+            Client.await(firstAuthenticated);
+        }
+    }
+
+    private static RequestException noAnswer(Client client, long timeoutMillis) {
+        String tried = client.unanswered();
+        return RequestException.of(
+                Failure.CONNECTION_LOSS, null, tried.isEmpty() ? "no answer within " + timeoutMillis + " ms" : tried);
     }
 
     /// The current session's client, or the last one's between two sessions.
@@ -126,9 +138,21 @@ final class RecipeRunner implements Environment {
     private void openSession() {
         Client opened = Client.openInline(settings, event -> react(() -> onEvent(event)));
         client = opened;
-        authenticated = CompletableFuture.allOf(credentials.stream()
-                .map(one -> opened.addAuth(one.scheme(), one.secret()))
-                .toArray(CompletableFuture<?>[]::new));
+        authenticated = CompletableFuture.allOf(
+                credentials.stream().map(one -> authenticate(opened, one)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /// Without the request timeout, as the first connection may take longer.
+    private static CompletableFuture<?> authenticate(Client client, Credentials credentials) {
+        CompletableFuture<Void> accepted = new CompletableFuture<>();
+        client.send(new Request.Auth(0, credentials.scheme(), credentials.secret()), (response, failure) -> {
+            if (failure == null) {
+                accepted.complete(null);
+            } else {
+                accepted.completeExceptionally(failure);
+            }
+        });
+        return accepted;
     }
 
     private void onEvent(WatchEvent event) {

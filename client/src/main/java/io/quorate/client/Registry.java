@@ -17,19 +17,21 @@ public final class Registry {
     /// Registers an instance until the registration or the coordinator is closed, in each new session again.
     ///
     /// It replaces an instance with the same id without a gap: that of this process before a restart, or an earlier
-    /// registration of this coordinator, which is how you change an instance.
+    /// registration of this coordinator, which is how you change an instance. If this call fails, the earlier
+    /// registration stays.
     ///
     /// @throws RequestException if no server answers within the request timeout
     public Registration register(String service, ServiceInstance instance) throws InterruptedException {
         String znode = child(child(path, service), instance.id());
         byte[] json = InstanceJson.write(service, instance, System.currentTimeMillis());
-        Presence presence = calls.runner.call(recipes -> recipes.register(znode, json));
+        Presence presence = calls.start(recipes -> recipes.register(znode, json));
         calls.await(presence, znode);
         return new Registration(calls, presence);
     }
 
-    /// Follows the instances of a service, in the order of their ids. The service need not exist yet. Needs
-    /// ZooKeeper 3.6 or later.
+    /// Follows the instances of a service, in the order of their ids. The service need not exist yet. The list
+    /// includes instances that are not {@linkplain ServiceInstance#isEnabled enabled}. Needs ZooKeeper 3.6
+    /// or later.
     ///
     /// An outage can end the sessions of all instances. So for one session timeout after a reconnect, the view
     /// shows its last instances as stale instead of none.

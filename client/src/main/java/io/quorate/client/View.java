@@ -48,7 +48,7 @@ public final class View<T> implements AutoCloseable {
                 view.show(new State<>(valueOf.apply(children), stale));
             }
         };
-        Mirror<C> mirror = calls.runner.call(recipes -> recipes.mirror(path, bridgesOutages, listener));
+        Mirror<C> mirror = calls.start(recipes -> recipes.mirror(path, bridgesOutages, listener));
         view.leave = mirror::cancel;
         calls.await(mirror, path);
         return view;

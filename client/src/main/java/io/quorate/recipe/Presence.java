@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps an ephemeral znode in existence, in each new session and after somebody deletes it. The result is there
 /// once it exists.
@@ -38,6 +39,14 @@ public final class Presence extends Recipe<Void> {
     private boolean isOwner;
     private boolean leaving;
 
+    /// The presence whose place this one has taken. It comes back if this one is cancelled.
+    private @Nullable Presence replaced;
+
+    /// Does the work of this presence since it has come back.
+    private @Nullable Presence substitute;
+
+    private boolean hasCaller = true;
+
     Presence(Link link, String path, byte[] data) {
         super(link);
         this.path = path;
@@ -51,6 +60,8 @@ public final class Presence extends Recipe<Void> {
                 sessions.addAll(earlier.sessions);
                 earlier.result.complete(null);
                 earlier.end();
+                earlier.replaced = null;
+                replaced = earlier;
             }
         }
         link.route(path, this);
@@ -61,6 +72,9 @@ public final class Presence extends Recipe<Void> {
     ///
     /// @return completes when that is done, or has to wait for another connection
     public CompletableFuture<Void> leave() {
+        if (substitute != null) {
+            return substitute.leave();
+        }
         if (!leaving) {
             leaving = true;
             next = isOwner && next == Next.NOTHING ? Next.DELETE : Next.INSPECT;
@@ -75,7 +89,14 @@ public final class Presence extends Recipe<Void> {
 
     @Override
     public void cancel() {
-        var unused = leave();
+        Presence earlier = replaced;
+        if (earlier == null || earlier.leaving || !link.recipes.contains(this)) {
+            var unused = leave();
+            return;
+        }
+        earlier.substitute = new Presence(link, path, earlier.data);
+        earlier.substitute.hasCaller = false;
+        earlier.substitute.begin();
     }
 
     @Override
@@ -162,7 +183,7 @@ public final class Presence extends Recipe<Void> {
 
     /// Before the first success the caller gets the failure. Later there is no caller, so keep trying.
     private void onFailure(RecipeFailure failure) {
-        if (result.completeExceptionally(failure)) {
+        if (hasCaller && result.completeExceptionally(failure)) {
             cancel();
         } else {
             pause(link.clock.heartbeatNanos());

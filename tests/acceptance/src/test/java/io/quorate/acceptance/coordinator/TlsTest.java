@@ -1,0 +1,78 @@
+package io.quorate.acceptance.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.pkitesting.X509Bundle;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.secure.Authority;
+import io.quorate.client.ClientSettings;
+import io.quorate.client.ConnectString;
+import io.quorate.client.Coordinator;
+import io.quorate.client.Lease;
+import io.quorate.client.Tls;
+import io.quorate.harness.Ports;
+import io.quorate.harness.TcpProxy;
+import io.quorate.model.Acl;
+import io.quorate.model.Identity;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// A lease over TLS, with an ACL for the client's certificate, survives a broken connection.
+final class TlsTest {
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @Test
+    void withQuorate() throws Exception {
+        holdALease(Flavor.QUORATE);
+    }
+
+    @Test
+    @Tag("long")
+    void withZooKeeper() throws Exception {
+        holdALease(Flavor.APACHE);
+    }
+
+    private void holdALease(Flavor flavor) throws Exception {
+        var authority = new Authority("authority");
+        Path directory = testbed.directory();
+        int port = Ports.reserve();
+        Member _ = testbed.standalone(
+                flavor,
+                Map.of(
+                        "secureClientPort", Integer.toString(port),
+                        "serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory",
+                        "ssl.keyStore.location",
+                                Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"))
+                                        .toString(),
+                        "ssl.trustStore.location",
+                                authority
+                                        .publish(directory.resolve("trusted.pem"))
+                                        .toString()));
+        X509Bundle own = authority.issue("CN=app");
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(own.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {own.toTrustManager()}, null);
+        TcpProxy proxy = testbed.closing(TcpProxy.to(port));
+        ClientSettings settings =
+                ClientSettings.of(ConnectString.parse(proxy.address() + "/app")).withTls(new Tls(context, true));
+
+        try (Coordinator coordinator = Coordinator.builder(settings)
+                        .acl(List.of(new Acl(Acl.ALL, new Identity("x509", "CN=app"))))
+                        .connect();
+                Lease lease = coordinator.lock("/lock").acquire(OnBothServers.PATIENCE)) {
+            proxy.resetMidMessage();
+            lease.guard().create("/state", new byte[] {1});
+
+            assertThat(lease.guard().getData("/state")).contains(new byte[] {1});
+            assertThat(proxy.acceptedCount()).isGreaterThan(1);
+        }
+    }
+}

@@ -38,11 +38,15 @@ final class CommandArchitectureTest {
     };
 
     private static final String[] LIBRARIES = {
-        "io.quorate.client..", "io.quorate.console..", "io.quorate.probe..", "io.quorate.subtree.."
+        "io.quorate.client..",
+        "io.quorate.console..",
+        "io.quorate.probe..",
+        "io.quorate.recipe..",
+        "io.quorate.subtree.."
     };
 
     /// What these modules ship; their tests may depend on anything.
-    private static final JavaClasses ALL = new ClassFileImporter()
+    static final JavaClasses ALL = new ClassFileImporter()
             .importLocations(Stream.of(QuorateMain.class, Client.class, Server.class, ConsoleProvider.class)
                     .map(type -> Location.of(
                             type.getProtectionDomain().getCodeSource().getLocation()))
@@ -80,14 +84,18 @@ final class CommandArchitectureTest {
     }
 
     @Test
-    void theClientDependsOnNothingButTheProtocolAndSasl() {
+    void theClientDependsOnNothingButTheProtocolItsRecipesAndSasl() {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.client")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.quorate..")
                         .and(resideOutsideOfPackages(
-                                "io.quorate.client", "io.quorate.model", "io.quorate.protocol..", "io.quorate.sasl..")))
+                                "io.quorate.client",
+                                "io.quorate.model",
+                                "io.quorate.protocol..",
+                                "io.quorate.recipe",
+                                "io.quorate.sasl..")))
                 .check(ALL);
     }
 }

@@ -1,29 +1,28 @@
 package io.quorate.lock;
 
-import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
-import io.quorate.client.ConnectionState;
+import io.quorate.client.Coordinator;
 import io.quorate.client.Failure;
+import io.quorate.client.Lease;
+import io.quorate.client.Lock;
 import io.quorate.client.RequestException;
 import io.quorate.client.ZnodePath;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
-import io.quorate.probe.Probe;
-import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Credentials;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,8 +61,7 @@ public final class LockCommand implements Callable<Integer> {
     static final int FAILED = 125;
     static final int NOT_STARTED = 126;
 
-    /// After this time without a connection, the reasons are printed.
-    private static final int CONNECT_NOTICE_MILLIS = 3000;
+    private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -140,19 +138,14 @@ public final class LockCommand implements Callable<Integer> {
             err.println(e.sentence());
             return INVALID;
         }
-        while (true) {
-            try {
-                return runLocked(settings, err);
-            } catch (RequestException e) {
-                // The session can only expire here while it waits for the lock. It queues again.
-                if (!e.is(Failure.SESSION_EXPIRED)) {
-                    err.println(
-                            e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH)
-                                    ? ClientConfiguration.AUTHENTICATION_ADVICE
-                                    : FailureText.of(e));
-                    return FAILED;
-                }
-            }
+        try {
+            return connectAndRun(settings, err);
+        } catch (RequestException e) {
+            err.println(
+                    e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH)
+                            ? ClientConfiguration.AUTHENTICATION_ADVICE
+                            : FailureText.of(e));
+            return FAILED;
         }
     }
 
@@ -181,27 +174,29 @@ public final class LockCommand implements Callable<Integer> {
         return path.equals("/") ? "/ cannot be a lock; name a znode below it, such as /locks/report." : null;
     }
 
-    private int runLocked(ClientSettings settings, PrintWriter err) {
-        try (ZnodeLock lock = ZnodeLock.open(settings, path, owner());
-                StopSignals signals = StopSignals.interrupt(Thread.currentThread())) {
-            try {
-                return connect(lock.client(), settings, err) ? runLocked(lock, signals, err) : FAILED;
-            } catch (InterruptedException ignored) {
-                return signals.exitCode();
-            }
+    private int connectAndRun(ClientSettings settings, PrintWriter err) {
+        Duration connectTimeout = noWait || waitSeconds != null ? Duration.ofSeconds(sessionSeconds) : NO_LIMIT;
+        StopSignals signals = StopSignals.interrupt(Thread.currentThread());
+        // Closing the coordinator releases the lock. Signals are closed first, so that none prevents it.
+        try (Coordinator coordinator = LockConnection.open(settings, credentials, connectTimeout, err);
+                signals) {
+            return coordinator == null ? FAILED : runLocked(coordinator, signals, err);
+        } catch (InterruptedException ignored) {
+            return signals.exitCode();
         }
     }
 
-    private int runLocked(ZnodeLock lock, StopSignals signals, PrintWriter err) throws InterruptedException {
-        long limit = noWait ? 0 : waitSeconds == null ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(waitSeconds);
-        if (!lock.acquire(limit, owner -> reportOwner(owner, err))) {
+    private int runLocked(Coordinator coordinator, StopSignals signals, PrintWriter err) throws InterruptedException {
+        Optional<Lease> lease = acquire(coordinator.lock(path).visibleToKazoo(), err);
+        if (lease.isEmpty()) {
             return BUSY;
         }
         long begin = System.nanoTime();
         signals.commandRuns(true);
         int exitCode;
         try {
-            exitCode = new LockedCommand(lock, path, err).run(command, () -> signals.commandRuns(false));
+            exitCode = new LockedCommand(lease.get(), coordinator.sessionTimeout(), path, err)
+                    .run(command, () -> signals.commandRuns(false));
         } catch (IOException e) {
             err.println(e.getMessage());
             return NOT_STARTED;
@@ -210,6 +205,40 @@ public final class LockCommand implements Callable<Integer> {
             keep(TimeUnit.SECONDS.toNanos(atLeastSeconds) - (System.nanoTime() - begin));
         }
         return exitCode;
+    }
+
+    /// @return empty if another has the lock for longer than this command may wait
+    private Optional<Lease> acquire(Lock lock, PrintWriter err) throws InterruptedException {
+        Duration limit = noWait ? Duration.ZERO : waitSeconds == null ? NO_LIMIT : Duration.ofSeconds(waitSeconds);
+        long begin = System.nanoTime();
+        while (true) {
+            try {
+                Optional<String> holder = lock.holder();
+                if (holder.isPresent()) {
+                    reportOwner(holder.get(), err);
+                    return waitFor(lock, limit.minusNanos(System.nanoTime() - begin));
+                }
+                Optional<Lease> lease = lock.tryAcquire();
+                if (lease.isPresent()) {
+                    return lease;
+                }
+            } catch (RequestException e) {
+                if (!e.is(Failure.REQUEST_TIMEOUT) || System.nanoTime() - begin >= limit.toNanos()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static Optional<Lease> waitFor(Lock lock, Duration time) throws InterruptedException {
+        try {
+            return time.isPositive() ? Optional.of(lock.acquire(time)) : Optional.empty();
+        } catch (TimeoutException e) {
+            if (e.getCause() instanceof RequestException noServer) {
+                throw noServer;
+            }
+            return Optional.empty();
+        }
     }
 
     private void reportOwner(String owner, PrintWriter err) {
@@ -226,44 +255,5 @@ public final class LockCommand implements Callable<Integer> {
         } catch (InterruptedException ignored) {
             // The lock is released.
         }
-    }
-
-    private boolean connect(Client client, ClientSettings settings, PrintWriter err) throws InterruptedException {
-        ConnectionState state = client.awaitConnected(CONNECT_NOTICE_MILLIS);
-        if (!state.isConnected() && !state.isFinal()) {
-            List<RunningServer> asked =
-                    RunningServer.askBriefly(settings.servers().servers(), Probe.with(settings.tls()));
-            RunningServer.refusals(asked).forEach(err::println);
-            if (asked.stream().allMatch(RunningServer::refuses)) {
-                return false;
-            }
-            err.println("No server answers yet (" + client.unanswered() + "). Still trying.");
-            err.flush();
-            boolean limited = noWait || waitSeconds != null;
-            state = client.awaitConnected(limited ? TimeUnit.SECONDS.toMillis(sessionSeconds) : Long.MAX_VALUE);
-        }
-        if (state == ConnectionState.AUTH_FAILED) {
-            err.println("The server rejects the SASL login. Check the section Client of the JAAS configuration.");
-            return false;
-        }
-        if (!state.isConnected()) {
-            err.println("No server answers: " + client.unanswered());
-            return false;
-        }
-        if (!credentials.isEmpty()) {
-            Client.await(Credentials.parse(credentials).sendWith(client));
-        }
-        return true;
-    }
-
-    /// Describes the owner, for the data of the lock's znodes and for the message that waiting contenders print.
-    private static String owner() {
-        String host;
-        try {
-            host = InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException ignored) {
-            host = "localhost";
-        }
-        return ProcessHandle.current().pid() + "@" + host;
     }
 }

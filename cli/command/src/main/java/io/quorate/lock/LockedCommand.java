@@ -1,39 +1,43 @@
 package io.quorate.lock;
 
+import io.quorate.client.Lease;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// Runs a command for as long as this process has the lock.
 ///
-/// Times are in twelfths of the session timeout, from the last confirmation of the lock. A client needs up to 8 to
-/// notice that a server hangs, and then some time to find another.
+/// Times are in twelfths of the session timeout, from the end of the lease. The session can expire at 2.
 ///
 /// | | TERM | KILL |
 /// | --- | --- | --- |
-/// | this process | 9 | 10 |
-/// | the watchdog, if this process does not run | 9.5 | 10.5 |
+/// | this process | 0 | 1 |
+/// | the watchdog, if this process does not run | 0.25 | 1.25 |
 final class LockedCommand {
     private static final int PARTS = 12;
-    private static final int PARTS_UNTIL_LOST = 9;
+
+    /// The length of a lease, from the last request that the ensemble has confirmed.
+    private static final int LEASE_PARTS = 10;
 
     /// How long workers may outlive a command that was told to end.
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final ZnodeLock lock;
+    private final Lease lease;
     private final String path;
     private final PrintWriter err;
     private final long partNanos;
-    private final Lease lease;
 
-    LockedCommand(ZnodeLock lock, String path, PrintWriter err) {
-        this.lock = lock;
+    /// The end of the lease as last seen while it held, which is not after the true end.
+    private long endNanos = System.nanoTime();
+
+    LockedCommand(Lease lease, Duration sessionTimeout, String path, PrintWriter err) {
+        this.lease = lease;
         this.path = path;
         this.err = err;
-        this.partNanos = TimeUnit.MILLISECONDS.toNanos(lock.client().sessionTimeoutMillis()) / PARTS;
-        this.lease = new Lease(lock);
+        this.partNanos = sessionTimeout.toNanos() / PARTS;
     }
 
     /// Returns when the command and its workers have ended. An interrupt of this thread ends them.
@@ -45,7 +49,7 @@ final class LockedCommand {
         CommandMarks marks = CommandMarks.random();
         Watchdog watchdog = new Watchdog(marks);
         heartbeat(watchdog, List.of());
-        if (leftNanos() <= 0) {
+        if (!lease.isValid()) {
             watchdog.close();
             say(loss() + " The command was not started.");
             return LockCommand.FAILED;
@@ -53,7 +57,9 @@ final class LockedCommand {
         CommandProcess process;
         try {
             process = new CommandProcess(
-                    command, Map.of("QUORATE_LOCK", path, "QUORATE_LOCK_ZXID", Long.toString(lock.zxid())), marks);
+                    command,
+                    Map.of("QUORATE_LOCK", path, "QUORATE_LOCK_ZXID", Long.toString(lease.fencingToken())),
+                    marks);
         } catch (IOException e) {
             watchdog.close();
             throw e;
@@ -80,7 +86,7 @@ final class LockedCommand {
             } catch (InterruptedException ignored) {
                 process.terminate();
             }
-        } while (renew(watchdog));
+        } while (holds(watchdog));
         return false;
     }
 
@@ -106,21 +112,26 @@ final class LockedCommand {
                         + String.join(", ", CommandMarks.pids(process.known()))
                         + ". To leave a daemon running, start it with setsid.");
             }
-        } while (renew(watchdog));
+        } while (holds(watchdog));
         return false;
     }
 
-    private boolean renew(Watchdog watchdog) {
-        lease.renew();
-        return !lease.isLost() && leftNanos() > 0 && !watchdog.hasFired();
+    private boolean holds(Watchdog watchdog) {
+        return lease.isValid() && !watchdog.hasFired();
     }
 
+    /// Negative once the lease has timed out.
     private long leftNanos() {
-        return PARTS_UNTIL_LOST * partNanos - lease.unconfirmedNanos();
+        long now = System.nanoTime();
+        Duration remaining = lease.remaining();
+        if (remaining.isPositive()) {
+            endNanos = now + remaining.toNanos();
+        }
+        return endNanos - System.nanoTime();
     }
 
     private void heartbeat(Watchdog watchdog, List<ProcessHandle> known) {
-        watchdog.heartbeat(leftNanos() + partNanos / 2, partNanos, known);
+        watchdog.heartbeat(leftNanos() + partNanos / 4, partNanos, known);
     }
 
     private void stop(CommandProcess process, Watchdog watchdog) {
@@ -130,7 +141,7 @@ final class LockedCommand {
         long graceNanos = Math.clamp(leftNanos() + partNanos, 0, partNanos);
         long deadline = System.nanoTime() + graceNanos;
         // Postponed, so that the command does not get a second TERM while it ends.
-        watchdog.heartbeat(graceNanos + partNanos / 2, 0, process.known());
+        watchdog.heartbeat(graceNanos + partNanos / 4, 0, process.known());
         process.terminate();
         try {
             process.awaitAll(deadline - System.nanoTime());
@@ -141,10 +152,12 @@ final class LockedCommand {
     }
 
     private String loss() {
-        return lease.isLost()
-                ? "Lost " + path + ": its znode is gone."
-                : "Lost " + path + ": no server has confirmed it for "
-                        + TimeUnit.NANOSECONDS.toSeconds(lease.unconfirmedNanos()) + " s.";
+        if (lease.loss().filter(loss -> loss != Lease.Loss.TIMED_OUT).isPresent()) {
+            return "Lost " + path + ": its znode is gone.";
+        }
+        long unconfirmedNanos = LEASE_PARTS * partNanos - leftNanos();
+        return "Lost " + path + ": no server has confirmed it for " + TimeUnit.NANOSECONDS.toSeconds(unconfirmedNanos)
+                + " s.";
     }
 
     private void say(String sentence) {

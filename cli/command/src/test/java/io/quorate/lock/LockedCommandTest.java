@@ -8,6 +8,8 @@ import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
+import io.quorate.client.Coordinator;
+import io.quorate.client.Lease;
 import io.quorate.command.CommandRun;
 import io.quorate.runtime.QuorateMain;
 import java.io.BufferedReader;
@@ -18,11 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -42,7 +46,7 @@ final class LockedCommandTest {
     @BeforeEach
     void startServer() {
         server = new ApacheServer(directory.resolve("data"));
-        settings = ClientSettings.of(ConnectString.parse(server.address())).withSessionTimeout(Duration.ofSeconds(4));
+        settings = ClientSettings.of(ConnectString.parse(server.address())).withSessionTimeout(Duration.ofSeconds(10));
     }
 
     @AfterEach
@@ -51,55 +55,108 @@ final class LockedCommandTest {
         server.close();
     }
 
-    private ZnodeLock acquired() throws InterruptedException {
-        ZnodeLock lock = ZnodeLock.open(settings, PATH, "test");
-        assertThat(lock.acquire(0, ignored -> {})).isTrue();
-        return lock;
+    private Coordinator connect() throws InterruptedException {
+        return Coordinator.builder(settings).connect();
     }
 
-    private int run(ZnodeLock lock, String script) throws IOException {
-        return new LockedCommand(lock, PATH, new PrintWriter(err, true)).run(List.of("sh", "-c", script), () -> {});
+    private static Lease acquire(Coordinator coordinator) throws InterruptedException {
+        return coordinator.lock(PATH).visibleToKazoo().tryAcquire().orElseThrow();
+    }
+
+    private int run(Coordinator coordinator, Lease lease, String script) throws IOException {
+        return new LockedCommand(lease, coordinator.sessionTimeout(), PATH, new PrintWriter(err, true))
+                .run(List.of("sh", "-c", script), () -> {});
     }
 
     @Test
     void theCommandKnowsTheLockAndItsExitCodeIsReturned() throws Exception {
         Path told = directory.resolve("told");
-        try (ZnodeLock lock = acquired()) {
-            assertThat(run(lock, "echo $QUORATE_LOCK $QUORATE_LOCK_ZXID > '" + told + "'; exit 7"))
+        try (Coordinator coordinator = connect()) {
+            Lease lease = acquire(coordinator);
+            assertThat(run(coordinator, lease, "echo $QUORATE_LOCK $QUORATE_LOCK_ZXID > '" + told + "'; exit 7"))
                     .isEqualTo(7);
-            assertThat(told).hasContent(PATH + " " + lock.zxid());
+            assertThat(told).hasContent(PATH + " " + lease.fencingToken());
         }
         assertThat(err.toString()).isEmpty();
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theCommandIsStoppedWithAllThatItStartedWhenItsZnodeIsDeleted() throws Exception {
-        Path pid = directory.resolve("pid");
-        try (ZnodeLock lock = acquired();
-                Client other = Client.open(settings, ignored -> {})) {
-            for (String name : Client.await(other.getChildren(PATH, false)).names()) {
-                Client.await(other.delete(PATH + "/" + name, Client.ANY_VERSION));
-            }
-            assertThat(run(lock, "sleep 1000 & echo $! > '" + pid + "'; trap '' TERM; wait; sleep 1000"))
-                    .isEqualTo(LockCommand.FAILED);
+        Process owner = lockInAProcess("sleep 1000 & echo $!; trap '' TERM; wait; sleep 1000");
+        List<ProcessHandle> worker = processes(owner, 1);
+        try (Client other = Client.open(settings, ignored -> {})) {
+            List<String> names = Client.await(other.getChildren(PATH, false)).names();
+            assertThat(names.stream().sorted())
+                    .satisfiesExactly(
+                            name -> assertThat(name).matches("_c_\\p{XDigit}{32}-lock-\\d{10}"),
+                            name -> assertThat(name).matches("_c_\\p{XDigit}{32}__lock__\\d{10}"));
+            Client.await(other.delete(PATH + "/" + Collections.max(names), Client.ANY_VERSION));
         }
-        assertThat(err.toString()).startsWith("Lost /locks/report: its znode is gone.");
-        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
-                        .filter(ProcessHandle::isAlive))
-                .isEmpty();
+        assertThat(owner.waitFor()).isEqualTo(LockCommand.FAILED);
+        assertThat(messages()).contains("Lost /locks/report: its znode is gone. Stopping the command.");
+        assertThat(worker).noneMatch(LockedCommandTest::runs);
     }
 
     @Test
     @Execution(CONCURRENT)
     void theCommandIsStoppedWhenNoServerConfirmsTheLock() throws Exception {
-        try (ZnodeLock lock = acquired()) {
+        try (Coordinator coordinator = Coordinator.builder(settings)
+                .sessionTimeout(Duration.ofSeconds(4))
+                .connect()) {
+            Lease lease = coordinator.lock(PATH).acquire();
             server.stop();
-            assertThat(run(lock, "exec sleep 1000")).isEqualTo(LockCommand.FAILED);
+            assertThat(run(coordinator, lease, "exec sleep 1000")).isEqualTo(LockCommand.FAILED);
         }
-        assertThat(err.toString()).startsWith("Lost /locks/report: ");
+        assertThat(err.toString()).startsWith("Lost /locks/report: no server has confirmed it for ");
     }
 
-    private Process lockInAProcess(String script) throws IOException {
+    @Test
+    void theCommandIsNotStartedWithALostLease() throws Exception {
+        Coordinator coordinator = connect();
+        Lease lease = acquire(coordinator);
+        coordinator.close();
+        assertThat(run(coordinator, lease, "touch '" + directory.resolve("ran") + "'"))
+                .isEqualTo(LockCommand.FAILED);
+        assertThat(err.toString()).contains("The command was not started.");
+        assertThat(directory.resolve("ran")).doesNotExist();
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void givingUpNamesTheHolder() throws Exception {
+        try (Coordinator holder = connect()) {
+            holder.lock(PATH).as("host-1").acquire();
+            assertThat(lockInAProcess("true", "--wait", "1").waitFor()).isEqualTo(LockCommand.BUSY);
+            assertThat(messages()).contains("host-1 has /locks/report; waiting.");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aBusyLockAndAMissingServerHaveTheirOwnExitCodes() throws Exception {
+        try (Coordinator holder = connect()) {
+            holder.lock(PATH).as("host-1").acquire();
+            assertThat(lockInAProcess("true", "--no-wait").waitFor()).isEqualTo(LockCommand.BUSY);
+            assertThat(messages()).contains("host-1 has /locks/report.");
+
+            Process waiter = lockInAProcess("true", "--wait", "10");
+            while (waiter.isAlive() && !messages().contains("waiting")) {
+                waiter.waitFor(50, TimeUnit.MILLISECONDS);
+            }
+            server.stop();
+            assertThat(waiter.waitFor()).isEqualTo(LockCommand.FAILED);
+        }
+        assertThat(lockInAProcess("true", "--no-wait").waitFor()).isEqualTo(LockCommand.FAILED);
+        assertThat(messages()).contains("No server answers yet (" + server.address(), "No server answers: ");
+    }
+
+    /// Of the last process.
+    private String messages() throws IOException {
+        return Files.readString(directory.resolve("messages"));
+    }
+
+    private Process lockInAProcess(String script, String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -107,9 +164,11 @@ final class LockedCommandTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 QuorateMain.class.getName()));
-        words.addAll(List.of("lock", "-s", server.address(), "--session-timeout", "4", PATH, "--", "sh", "-c", script));
+        words.addAll(List.of("lock", "-s", server.address(), "--session-timeout", "6"));
+        words.addAll(List.of(options));
+        words.addAll(List.of(PATH, "--", "sh", "-c", script));
         return new ProcessBuilder(words)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(directory.resolve("messages").toFile())
                 .start();
     }
 
@@ -135,8 +194,8 @@ final class LockedCommandTest {
                 assertThat(second.exitValue()).isEqualTo(128 + 15);
             }
         }
-        try (ZnodeLock lock = ZnodeLock.open(settings, PATH, "test")) {
-            assertThat(lock.acquire(0, ignored -> {})).isTrue();
+        try (Coordinator coordinator = connect()) {
+            assertThat(coordinator.lock(PATH).tryAcquire()).isPresent();
         }
     }
 
@@ -188,9 +247,9 @@ final class LockedCommandTest {
                 .isZero();
     }
 
-    private void theNextOwnerFindsNoneOf(List<ProcessHandle> processes) throws InterruptedException {
-        try (ZnodeLock next = ZnodeLock.open(settings, PATH, "next")) {
-            assertThat(next.acquire(TimeUnit.MINUTES.toNanos(1), ignored -> {})).isTrue();
+    private void theNextOwnerFindsNoneOf(List<ProcessHandle> processes) throws Exception {
+        try (Coordinator next = connect()) {
+            next.lock(PATH).acquire(Duration.ofMinutes(1));
             assertThat(processes).noneMatch(LockedCommandTest::runs);
         }
     }
@@ -236,9 +295,10 @@ final class LockedCommandTest {
                 (for i in $(seq 600); do [ -s '%2$s' ] || sleep 0.1; done; touch '%3$s') >&- 2>&- &
                 exit 7
                 """.formatted(daemon, said, done);
-        try (ZnodeLock lock = acquired();
+        try (Coordinator coordinator = connect();
                 PrintWriter messages = new PrintWriter(Files.newBufferedWriter(said))) {
-            int exitCode = new LockedCommand(lock, PATH, messages).run(List.of("sh", "-c", script), () -> {});
+            int exitCode = new LockedCommand(acquire(coordinator), coordinator.sessionTimeout(), PATH, messages)
+                    .run(List.of("sh", "-c", script), () -> {});
             started.add(
                     ProcessHandle.of(Long.parseLong(Files.readString(daemon))).orElseThrow());
             assertThat(exitCode).isEqualTo(7);
@@ -250,9 +310,10 @@ final class LockedCommandTest {
 
     @Test
     void aCommandThatDoesNotExistIsNotStarted() throws Exception {
-        try (ZnodeLock lock = acquired()) {
+        try (Coordinator coordinator = connect()) {
             assertThatIOException()
-                    .isThrownBy(() -> new LockedCommand(lock, PATH, new PrintWriter(err))
+                    .isThrownBy(() -> new LockedCommand(
+                                    acquire(coordinator), coordinator.sessionTimeout(), PATH, new PrintWriter(err))
                             .run(List.of("no-such-command"), () -> {}))
                     .withMessageContaining("no-such-command");
         }

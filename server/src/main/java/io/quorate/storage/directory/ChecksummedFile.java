@@ -32,6 +32,10 @@ final class ChecksummedFile implements SmallFile {
         path = directory.resolve(name);
     }
 
+    boolean exists() throws IOException {
+        return disk.exists(path);
+    }
+
     /// The lines without the checksum; null if the file does not exist.
     ///
     /// @throws StorageFailure if the file is damaged, or cannot be opened

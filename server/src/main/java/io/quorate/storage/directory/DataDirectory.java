@@ -151,6 +151,9 @@ public final class DataDirectory implements Closeable {
         RecoveredState<T> loaded = recovery.load(initialized, historyEnd.read());
         if (checksCompleteness && !initialized && rejoinMarker() == RejoinMarker.NONE) {
             epochs.checkCurrentIsKnown(loaded.lastLogged());
+            if (rejoinFiles.hasRoster()) {
+                epochs.checkCurrentHasAllDigits(loaded.lastLogged());
+            }
         }
         epochs.load(loaded.lastLogged());
         if (initialized && loaded.lastLogged().equals(Zxid.ZERO)) {
@@ -171,8 +174,8 @@ public final class DataDirectory implements Closeable {
         historyEnd.resume();
     }
 
-    /// Makes {@link #load} take a log that has lost its end, or a lost `currentEpoch`, for damage. A member of an
-    /// ensemble would otherwise vote with less than it has acknowledged.
+    /// Makes {@link #load} take a log that has lost its end, or a lost or cut `currentEpoch`, for damage. A member of
+    /// an ensemble would otherwise vote with less than it has acknowledged.
     public void checkCompleteness() {
         checksCompleteness = true;
         if (settings.forceSync()) {

@@ -104,7 +104,8 @@ public final class EpochFiles {
         if (storedAccepted.isEmpty()) {
             write(acceptedFile, foundAccepted);
         }
-        if (storedCurrent.isEmpty() || storedCurrent.getAsLong() != foundCurrent) {
+        // checkCurrentHasAllDigits relies on the checksum.
+        if (storedCurrent.isEmpty() || storedCurrent.getAsLong() != foundCurrent || !currentFile.hasChecksum()) {
             write(currentFile, foundCurrent);
         }
         acceptedFile.deleteUnfinished();
@@ -121,6 +122,37 @@ public final class EpochFiles {
         if (currentFile.read().isEmpty() && acceptedFile.read().orElse(0) > Math.max(0, lastLogged.epoch())) {
             throw new StorageFailure(Kind.UNUSABLE_DATA, currentFile + " is missing");
         }
+    }
+
+    /// A `currentEpoch` that is cut short within its number looks like ZooKeeper's file. But ZooKeeper
+    /// replaces `acceptedEpoch` first, and {@link #load} adds the checksum to `currentEpoch`. So if only
+    /// `acceptedEpoch` has one, digits may be lost. That matters if the whole number can be above the
+    /// epoch of the last txn.
+    ///
+    /// Not for a directory that only earlier releases have used: they leave ZooKeeper's file without a checksum.
+    ///
+    /// @throws StorageFailure if the current epoch may be higher than {@link #load} would assume
+    void checkCurrentHasAllDigits(Zxid lastLogged) throws IOException {
+        long stored = currentFile.read().orElse(0);
+        long promised = acceptedFile.read().orElse(0);
+        if (!currentFile.hasChecksum()
+                && acceptedFile.hasChecksum()
+                && beginsEpochIn(stored, lastLogged.epoch() + 1, promised)) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    currentFile + " is cut short: it contains " + stored + " and no checksum, and " + acceptedFile
+                            + " contains " + promised);
+        }
+    }
+
+    /// Whether an epoch from `min` to `max` consists of `digits` and at least one more digit.
+    private static boolean beginsEpochIn(long digits, long min, long max) {
+        for (long scale = 10; digits > 0 && min <= max && max / scale >= digits; scale *= 10) {
+            if (min / scale <= digits) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// For a damaged directory: adopts the accepted epoch if it is readable, and no history. Writes nothing.

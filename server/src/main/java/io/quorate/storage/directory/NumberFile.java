@@ -30,6 +30,8 @@ public final class NumberFile implements SmallFile {
     /// What was last read or written; -1 if nothing was.
     private volatile long known = -1;
 
+    private volatile boolean hasChecksum;
+
     public NumberFile(Disk disk, Path directory, String name) {
         this.disk = disk;
         this.directory = directory;
@@ -41,14 +43,22 @@ public final class NumberFile implements SmallFile {
     ///
     /// @throws StorageFailure if the content is not a number, or the checksum is wrong
     public OptionalLong read() throws IOException {
-        OptionalLong number = readFromDisk();
-        known = number.orElse(-1);
-        return number;
+        Content content = readFromDisk();
+        known = content == null ? -1 : content.number();
+        hasChecksum = content != null && content.hasChecksum();
+        return content == null ? OptionalLong.empty() : OptionalLong.of(content.number());
     }
 
-    private OptionalLong readFromDisk() throws IOException {
+    /// Whether the file had a checksum when it was last read or written.
+    boolean hasChecksum() {
+        return hasChecksum;
+    }
+
+    private record Content(long number, boolean hasChecksum) {}
+
+    private @Nullable Content readFromDisk() throws IOException {
         if (!disk.exists(path)) {
-            return OptionalLong.empty();
+            return null;
         }
         String text;
         try (InputStream in = disk.read(path, 0)) {
@@ -57,9 +67,9 @@ public final class NumberFile implements SmallFile {
         try {
             int end = text.indexOf('\n');
             long number = Long.parseLong((end < 0 ? text : text.substring(0, end)).strip());
-            boolean hasChecksum = end >= 0 && end < text.length() - 1;
-            if (number >= 0 && (!hasChecksum || text.equals(textOf(number)))) {
-                return OptionalLong.of(number);
+            boolean hasSecondLine = end >= 0 && end < text.length() - 1;
+            if (number >= 0 && (!hasSecondLine || text.equals(textOf(number)))) {
+                return new Content(number, hasSecondLine);
             }
         } catch (NumberFormatException ignored) {
             // Reported below.
@@ -81,6 +91,7 @@ public final class NumberFile implements SmallFile {
         disk.rename(unfinished, path);
         disk.syncDirectory(directory);
         known = number;
+        hasChecksum = true;
     }
 
     @Override
@@ -90,13 +101,11 @@ public final class NumberFile implements SmallFile {
             if (expected < 0) {
                 return null;
             }
-            OptionalLong found = readFromDisk();
-            if (found.isEmpty()) {
+            Content found = readFromDisk();
+            if (found == null) {
                 return path + " is missing";
             }
-            return found.getAsLong() == expected
-                    ? null
-                    : path + " contains " + found.getAsLong() + ", expected " + expected;
+            return found.number() == expected ? null : path + " contains " + found.number() + ", expected " + expected;
         } catch (StorageFailure damaged) {
             return damaged.getMessage();
         } catch (IOException failure) {

@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +46,11 @@ public final class RejoinFiles {
         }
         saveRoster(StoredRoster.EMPTY);
         return StoredRoster.EMPTY;
+    }
+
+    /// If so, this release or a later one has used the directory.
+    boolean hasRoster() throws IOException {
+        return rosterFile.exists();
     }
 
     void saveRoster(StoredRoster roster) {

@@ -103,12 +103,23 @@ public final class DataLoss {
             // Like ZooKeeper, a server that cannot heal takes a missing currentEpoch from its last txn.
             return true;
         }
+        if (kind == Damage.CUT_SHORT && looksLikeZooKeepersEpoch(machine, before, after)) {
+            return true;
+        }
         if (!DataFiles.isLog(file) || after.tree().zxid().equals(before.tree().zxid())) {
             return false;
         }
         return kind != Damage.FLIPPED_BIT
                 || !machine.diskState().isIntact()
                 || !world.operatorView().newest().isQuorum(ids(other -> other != machine && hasLogged(other, before)));
+    }
+
+    /// An epoch file that has lost digits has no checksum. For `currentEpoch`, a server that may heal must notice that
+    /// from its other files, if they are intact.
+    private static boolean looksLikeZooKeepersEpoch(Machine machine, Recovered before, Recovered after) {
+        boolean mustNotice = machine.diskState().isIntact() && machine.mayHeal(machine.storedConfigurations());
+        return after.acceptedEpoch() < before.acceptedEpoch()
+                || (after.currentEpoch() < before.currentEpoch() && !mustNotice);
     }
 
     private static boolean hasLogged(Machine machine, Recovered history) {

@@ -1,0 +1,108 @@
+package io.quorate.storage.directory;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.StorageWork;
+import io.quorate.storage.memory.FaultyDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A `currentEpoch` that is cut short within its number looks like a file that ZooKeeper has written.
+class CutEpochTest {
+    private static final Path DATA = Path.of("/data/version-2");
+    private static final Path ACCEPTED = DATA.resolve(EpochFiles.ACCEPTED);
+    private static final Path CURRENT = DATA.resolve(EpochFiles.CURRENT);
+    private static final Effect.SaveRoster SAVE_ROSTER =
+            new Effect.SaveRoster(new Roster(0, Set.of(new ServerId(1)), Map.of(), 1234));
+
+    private final FaultyDisk disk = new FaultyDisk();
+
+    @ParameterizedTest
+    @CsvSource({"26, 24, 23, 1", "10, 10, 1, 1", "100201, 100201, 100200, 1", "100201, 100201, 100200, 5"})
+    void lostDigitsAreDamage(long accepted, long current, long lastEpoch, int digits) {
+        fill(accepted, current, lastEpoch);
+        cutCurrent(digits);
+
+        assertThat(run().rejoin()).isEqualTo(Rejoin.DAMAGED);
+        assertThat(disk.contentOf(CURRENT)).hasSize(digits);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26, 24, 23, 2", "26, 24, 23, 3", "24, 24, 24, 1", "30, 29, 29, 1"})
+    void aCutIsHarmlessIfOnlyOneEpochFits(long accepted, long current, long lastEpoch, int length) {
+        fill(accepted, current, lastEpoch);
+        cutCurrent(length);
+
+        assertVotesWith(current);
+    }
+
+    /// ZooKeeper has stopped while it adopted epoch 26, on a directory that this release had used before.
+    @Test
+    void aServerMayReturnFromZooKeeperAndStopWhileItAdoptsAnEpoch() {
+        fill(23, 2, 23);
+        disk.put(ACCEPTED, "26".getBytes(US_ASCII));
+        disk.put(CURRENT, "2".getBytes(US_ASCII));
+
+        assertVotesWith(23);
+    }
+
+    @Test
+    void acceptingAnEpochDoesNotMakeZooKeepersFileLookCut() {
+        fill(2, 2, 2);
+        disk.put(ACCEPTED, "2".getBytes(US_ASCII));
+        disk.put(CURRENT, "2".getBytes(US_ASCII));
+        run(new Effect.SaveEpochs(26, 2));
+
+        assertVotesWith(2);
+    }
+
+    /// Release 0.2.0 keeps ZooKeeper's file until it adopts an epoch, and writes no roster.
+    @Test
+    void anEarlierReleaseMayHaveAcceptedAnEpochBesideZooKeepersFile() throws IOException {
+        fill(26, 2, 2);
+        disk.put(CURRENT, "2".getBytes(US_ASCII));
+        disk.delete(DATA.resolve(RejoinFiles.ROSTER));
+
+        assertThat(run(SAVE_ROSTER).rejoin()).isEqualTo(Rejoin.NONE);
+        assertVotesWith(2);
+    }
+
+    private void fill(long accepted, long current, long lastEpoch) {
+        run(new Effect.SaveEpochs(accepted, current), SAVE_ROSTER, new Effect.Append(Txns.at(lastEpoch, 1)));
+    }
+
+    private void cutCurrent(int length) {
+        disk.put(CURRENT, Arrays.copyOf(disk.contentOf(CURRENT), length));
+    }
+
+    private void assertVotesWith(long currentEpoch) {
+        for (int start = 0; start < 2; start++) {
+            Recovered found = run();
+            assertThat(found.rejoin()).isEqualTo(Rejoin.NONE);
+            assertThat(found.currentEpoch()).isEqualTo(currentEpoch);
+        }
+    }
+
+    /// Starts a server that may heal, executes the commands, and stops it.
+    private Recovered run(Effect.StorageCommand... commands) {
+        Path data = Path.of("/data");
+        try (DataDirectory directory = DataDirectory.open(disk, data, data, MemoryDirectory.settings(true, false))) {
+            Recovered found = StorageWork.recover(directory, true);
+            new StorageWork(directory, null, directory::writeSnapshot, _ -> {}).execute(List.of(commands));
+            return found;
+        }
+    }
+}

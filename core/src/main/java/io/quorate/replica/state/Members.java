@@ -25,6 +25,9 @@ public final class Members {
     private final Membership membership;
     private final Outbox outbox;
     private final Set<ServerId> former = new TreeSet<>();
+    /// The former members in each member's last report, including those that were no voters here at that time.
+    private final Map<ServerId, List<ServerId>> reportedFormer = new TreeMap<>();
+
     /// The other servers whose last report said that they are rejoining.
     private final Set<ServerId> rejoining = new TreeSet<>();
 
@@ -73,10 +76,17 @@ public final class Members {
         if (report.recoveredEpoch() > recoveredEpoch) {
             recoveredEpoch = report.recoveredEpoch();
             former.clear();
+            reportedFormer.clear();
         }
         if (report.recoveredEpoch() == recoveredEpoch) {
-            report.formerMembers().forEach(this::addFormer);
+            reportedFormer.put(from, report.formerMembers());
+            addFormerReportedBy(from);
         }
+    }
+
+    /// Adds the former members in the last report of `member`, as far as they are voters now.
+    void addFormerReportedBy(ServerId member) {
+        reportedFormer.getOrDefault(member, List.of()).forEach(this::addFormer);
     }
 
     void addFormer(ServerId server) {

@@ -228,6 +228,11 @@ public final class Standing {
         if (enrolledIn.voterIds().size() > 1) {
             members.addFormer(self);
         }
+        // The leader's report may have come before its configuration. Only voters are sent each change of it.
+        ServerId leader = election.leader();
+        if (leader != null && enrolledIn.isVoter(self)) {
+            members.addFormerReportedBy(leader);
+        }
     }
 
     /// Sends a changed report to the other voters. Without an election they would not get it.

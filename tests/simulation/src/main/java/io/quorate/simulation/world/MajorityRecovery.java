@@ -13,6 +13,7 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An operator who runs `quorate recover` on the survivor with the newest history. The power may fail meanwhile.
@@ -75,12 +76,14 @@ public final class MajorityRecovery {
         lost.wipe(true);
     }
 
-    /// Servers ignore the recovery of a server that they have removed from the ensemble.
+    /// Servers ignore the recovery of a server that they have removed from the ensemble. They may also commit a
+    /// proposed removal before that server starts again.
     private boolean mayLead(Machine machine) {
         EnsembleConfig own = machine.storedConfigurations().current();
         return own.mayLead(machine.id())
                 && world.machines().stream()
-                        .map(other -> other.storedConfigurations().current())
+                        .map(Machine::storedConfigurations)
+                        .flatMap(known -> Stream.of(known.current(), known.lastSeen()))
                         .noneMatch(other -> other.version() > own.version() && other.member(machine.id()) == null);
     }
 

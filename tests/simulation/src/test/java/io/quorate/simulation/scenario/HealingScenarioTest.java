@@ -6,6 +6,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
 import io.quorate.replica.GuardSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Rejoin;
@@ -35,6 +36,42 @@ final class HealingScenarioTest {
         Match.Latch rejoins = scenario.watch(4, new Effect.SaveRejoin(Rejoin.EMPTY)::equals);
         scenario.start(4);
         assertThat(rejoins.hasMatched()).isTrue();
+    }
+
+    /// I-REJOIN: server 1 reads the reports about the new voter before it gets the new configuration.
+    @Test
+    void aServerThatSynchronizesDuringAReconfigurationLearnsOfTheNewVoter() {
+        Scenario scenario = three(settings -> settings.membership = new Membership(true, 0, 1, false, 0));
+        scenario.start(1, 2, 3).install(4);
+        ScriptedClient operator = scenario.client(3);
+        scenario.crash(1);
+        scenario.faults().slowDown(1, 3, 50);
+        Match.Latch connects = scenario.watch(1, Match.sends(PeerMessage.LearnerInfo.class));
+        Match.Latch hasConfiguration = scenario.watch(1, Match.receives(PeerMessage.NewLeader.class));
+        scenario.drop(1, Match.handles(Event.NotificationReceived.class).and(_ -> hasConfiguration.hasMatched()));
+        scenario.launch(1);
+        scenario.until("server 1 connects to the leader", connects::hasMatched);
+        assertThat(operator.reconfigureAsync(null, 4).await().error()).isEqualTo(ErrorCode.OK);
+        scenario.awaitServing(1);
+        scenario.pass(5);
+
+        assertThat(scenario.disk(1).roster().formerMembers()).contains(new ServerId(4));
+    }
+
+    /// Server 2 has the newest history. But if server 3 committed its removal, a recovery on it would be ignored.
+    @Test
+    void theOperatorDoesNotRecoverAServerThatIsBeingRemoved() {
+        Scenario scenario = three(settings -> settings.membership = new Membership(true, 0, 0, false, 0))
+                .startAll();
+        ScriptedClient operator = scenario.client(3);
+        scenario.drop(3, Match.receives(PeerMessage.Ack.class));
+        scenario.drop(1, Match.receives(PeerMessage.Proposal.class));
+        operator.reconfigureAsync("2");
+        scenario.passMillis(100);
+        scenario.crashAll();
+        scenario.clearRules();
+
+        assertThat(scenario.recover(List.of(3))).isEqualTo(1);
     }
 
     /// The observer finds a first leader that fails, and then gets another leader's history from its observer master.

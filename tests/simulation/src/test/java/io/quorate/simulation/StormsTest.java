@@ -158,6 +158,13 @@ class StormsTest {
         run(StormOptions.DEFAULT.withDisasters(), 1_000);
     }
 
+    /// The storage thread has work when the snapshot thread renames its file, and must wait for the lock.
+    @Test
+    @Tag("long")
+    void aStormPassesInWhichASnapshotFromTheLeaderMeetsARename() throws InterruptedException {
+        run(StormRunner.of(9854, 1, List.of(5)).with(StormOptions.DEFAULT.withDisasters()), 1);
+    }
+
     @Test
     @Tag("long")
     void tenThousandStormsPassAndCoverRareSituations() throws InterruptedException {

@@ -220,11 +220,19 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
             deadlines.put(session, deadline(server.id(), timeoutMillis));
         } else if (txn.txn() instanceof Txn.CloseSession) {
             // A new leader first closes the missing sessions of ephemeral znodes.
-            if (!isRequested(txn, event) && roles.before(server.id()).isLeading()) {
+            if (!isRequested(txn, event)
+                    && roles.before(server.id()).isLeading()
+                    && (deadlines.containsKey(session) || !mayRefuse(server, session))) {
                 checkExpiry(server, session);
             }
             deadlines.remove(session);
         }
+    }
+
+    /// A leader without room refuses a new session with a closeSession txn, and counts that as a refused write.
+    private static boolean mayRefuse(ServerView leader, SessionId session) {
+        return !leader.tree().sessions().containsKey(session)
+                && leader.status().memory().refusedWrites() > 0;
     }
 
     /// Whether a client has requested the closeSession txn that `event` led to. A held request is proposed in a later

@@ -156,6 +156,12 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         before = after;
         after = before.apply(txn.header(), txn.txn()).tree();
         limitBytes = limitsOfProposals.getOrDefault(txn.zxid(), 0L);
+        if (txn.txn() instanceof Txn.CloseSession
+                && txn.header().cxid() == 0
+                && !before.sessions().containsKey(txn.header().session())) {
+            // The leader has refused a new session. Its timeout does not affect its size.
+            check(txn.header(), new Txn.CreateSession(1));
+        }
         boolean needsReserve = limitBytes > 0
                 && after.memoryBytes() > before.memoryBytes()
                 && after.memoryBytes() > limitBytes + limitBytes / 64

@@ -11,6 +11,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.reference.ZnodeVersion;
 import io.quorate.simulation.report.InvariantViolation;
@@ -33,6 +34,7 @@ import java.util.Set;
 final class SessionChecker implements SimulationListener, ConnectionTracker.HandshakeListener {
     private final ReferenceStates states;
     private final RoleTracker roles;
+    private final Reference reference;
     private final boolean localSessions;
     // Hash order cannot affect a run: nothing depends on the order of these.
     private final Map<SessionId, Zxid> proposed = new HashMap<>();
@@ -44,11 +46,11 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
     private final Map<ServerId, Integer> applied = new HashMap<>();
     private final Map<ServerId, Tree> seen = new HashMap<>();
 
-    /// @param localSessions whether local sessions are enabled outside of read-only mode
-    SessionChecker(ReferenceStates states, RoleTracker roles, boolean localSessions) {
+    SessionChecker(ReferenceStates states, RoleTracker roles, Reference reference) {
         this.states = states;
         this.roles = roles;
-        this.localSessions = localSessions;
+        this.reference = reference;
+        localSessions = reference.hasLocalSessions();
     }
 
     // ---- ids
@@ -131,7 +133,9 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
                 alive.add(session);
             }
             case Txn.CloseSession(List<String> listed) -> {
-                checkAlive(txn);
+                if (!isRefusedSession(txn)) {
+                    checkAlive(txn);
+                }
                 checkListed(txn, listed == null ? List.of() : listed, before);
                 alive.remove(session);
             }
@@ -165,6 +169,13 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
             }
             case Txn.Delete _, Txn.SetData _, Txn.SetAcl _, Txn.Check _ -> checkMayWrite(txn);
         }
+    }
+
+    /// {@link MemoryChecker} checks that there was no room for the session.
+    private boolean isRefusedSession(LoggedTxn close) {
+        return reference.hasMemoryLimit()
+                && close.header().cxid() == 0
+                && !created.contains(close.header().session());
     }
 
     /// A write of a local session may be committed after the session has ended.

@@ -32,7 +32,7 @@ public final class StateChecker extends CompositeListener {
         ConnectionTracker conversations = new ConnectionTracker(this::granted);
         requests = new RequestTracker(conversations);
         states = new ReferenceStates(reference);
-        sessions = new SessionChecker(states, roles, reference.hasLocalSessions());
+        sessions = new SessionChecker(states, roles, reference);
         expiry = new ExpiryChecker(roles, conversations, tickMillis);
         replays = new ReplayChecker(states, roles, random);
         TouchReportChecker reports = new TouchReportChecker(roles, conversations, sessions::isLocal);

@@ -1,5 +1,6 @@
 package io.quorate.simulation.world;
 
+import io.quorate.model.ServerId;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /// A copy of the files in a server's data directories that are not empty.
 final class DataFiles {
@@ -78,11 +80,18 @@ final class DataFiles {
         disk.put(file, contents.getOrDefault(file, new byte[0]));
     }
 
-    /// The files as a power failure may leave them.
-    static DataFiles durableOn(Machine machine) {
-        FaultyDisk copy = machine.disk().copy();
-        copy.crash(machine.random(), FaultyDisk.Unsynced.LOST);
-        return new DataFiles(copy);
+    /// The files as a power failure may leave them, without those that it would bring back after a purge.
+    static DataFiles durableOn(FaultyDisk disk, RandomGenerator random) {
+        FaultyDisk copy = disk.copy();
+        copy.crash(random, FaultyDisk.Unsynced.LOST);
+        DataFiles durable = new DataFiles(copy);
+        DataFiles visible = new DataFiles(disk);
+        durable.contents.values().removeIf(content -> !visible.has(content));
+        return durable;
+    }
+
+    private boolean has(byte[] content) {
+        return contents.values().stream().anyMatch(other -> startsWith(other, content));
     }
 
     private static boolean startsWith(byte[] whole, byte[] start) {
@@ -91,15 +100,15 @@ final class DataFiles {
     }
 
     /// Each of these snapshots and logs must still exist, under any name.
-    void checkKeptOn(Machine machine) {
-        DataFiles now = new DataFiles(machine.disk());
+    void checkKeptOn(FaultyDisk disk, ServerId server) {
+        DataFiles now = new DataFiles(disk);
         contents.forEach((file, content) -> {
             boolean holdsHistory = isLog(file) || name(file).startsWith(SNAPSHOT);
-            if (holdsHistory && now.contents.values().stream().noneMatch(other -> startsWith(other, content))) {
+            if (holdsHistory && !now.has(content)) {
                 throw new InvariantViolation(
                         "I-SET-ASIDE",
                         "server %s has not kept %s, and has only %s",
-                        machine.id(),
+                        server,
                         file,
                         now.contents.keySet());
             }

@@ -66,7 +66,7 @@ final class DiskState {
         damaged = true;
         if (unusable == null) {
             waits = true;
-            unusable = DataFiles.durableOn(machine);
+            unusable = DataFiles.durableOn(machine.disk(), machine.random());
         }
     }
 
@@ -87,7 +87,7 @@ final class DiskState {
     /// The server is in sync with a leader. If the ensemble has no txns yet, a wiped disk still counts as empty.
     void onCaughtUp(Machine machine, boolean hasTxns) {
         if (unusable != null) {
-            unusable.checkKeptOn(machine);
+            unusable.checkKeptOn(machine.disk(), machine.id());
         }
         unusable = null;
         damaged = false;

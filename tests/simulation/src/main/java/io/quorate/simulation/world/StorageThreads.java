@@ -8,6 +8,7 @@ import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.log.TxnLog;
+import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.Stopped;
 import io.quorate.tree.Tree;
@@ -157,12 +158,14 @@ final class StorageThreads {
     }
 
     /// Runs the storage thread's current batch between two disk operations of the snapshot thread. This happens
-    /// only while the snapshot thread writes its temporary file, as it holds no lock then.
+    /// only while the snapshot thread writes its temporary file, as it holds no lock then. It holds one
+    /// while it renames the file.
     private void interleaveStorageThread(FaultyDisk disk) {
         int[] operationsLeft = {process.machine().random().nextInt(TYPICAL_MAX_OPERATIONS)};
         disk.interruptedBy((operation, path) -> {
             if (path.toString().contains(DataDirectory.UNFINISHED_PREFIX)
                     && operationsLeft[0]-- == 0
+                    && operation != DiskOperation.RENAME
                     && !batch.isEmpty()) {
                 world.count("storage work during a snapshot");
                 executeBatch();

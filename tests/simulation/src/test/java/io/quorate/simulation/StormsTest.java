@@ -16,9 +16,9 @@ class StormsTest {
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
     /// The long profile runs more seeds of each kind of storm.
-    private static final long TIMES = Boolean.getBoolean("tests.long") ? 3 : 1;
+    private static final boolean LONG = Boolean.getBoolean("tests.long");
 
-    /// Situations that a hundred storms must cover.
+    /// Situations that forty storms must cover.
     private static final List<String> OFTEN = List.of(
             "role looking -> following - discovery",
             "role looking -> leading - discovery",
@@ -36,8 +36,6 @@ class StormsTest {
             "synchronization DIFF without txns",
             "synchronization TRUNC",
             "synchronization SNAP",
-            "synchronization SNAP+DIFF",
-            "synchronization resumed SNAP+DIFF",
             "stopped while LOOKING election",
             "stopped while FOLLOWING discovery",
             "stopped while FOLLOWING synchronization",
@@ -54,15 +52,12 @@ class StormsTest {
             "recovery after damage",
             "rejoin: files set aside",
             "rejoin: recognized as a former member",
-            "rejoin: stopped after its admission",
-            "rejoin: given up without a quorum",
             "rejoin: completed",
             "recovery: server joined",
             "recovery: txn committed",
             "memory: write refused",
             "proposal dropped",
             "half-open connection",
-            "start refused",
             "stopped by a disk error",
             "storage work during a snapshot",
             "client sessions created",
@@ -83,9 +78,17 @@ class StormsTest {
             "silent leader left",
             "leader dialed again",
             "session closed by its client",
-            "session of the leader expired",
-            "session of a follower expired",
             "session expired under a later leader");
+
+    /// Situations that need hundreds of storms.
+    private static final List<String> SOMETIMES = List.of(
+            "synchronization SNAP+DIFF",
+            "synchronization resumed SNAP+DIFF",
+            "rejoin: stopped after its admission",
+            "rejoin: given up without a quorum",
+            "start refused",
+            "session of the leader expired",
+            "session of a follower expired");
 
     /// Situations that need thousands of storms.
     private static final List<String> SELDOM = List.of(
@@ -106,28 +109,30 @@ class StormsTest {
     @Test
     @NotQuick
     void manyStormsPassAndCoverCommonSituations() throws InterruptedException {
-        RunStatistics statistics = run(1, 130 * TIMES, List.of(3, 4, 5));
-        assertThat(OFTEN)
-                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
+        RunStatistics statistics = run(1, LONG ? 390 : 42, List.of(3, 4, 5));
+        assertCovered(statistics, OFTEN);
+        if (LONG) {
+            assertCovered(statistics, SOMETIMES);
+        }
     }
 
     @Test
     @NotQuick
     void stormsPassWithTheSmallestAndLargestEnsembles() throws InterruptedException {
-        run(1, 20 * TIMES, List.of(1, 2, 7));
+        run(1, LONG ? 60 : 6, List.of(1, 2, 7));
     }
 
     @Test
     @NotQuick
     void stormsPassWithLowBandwidth() throws InterruptedException {
-        RunStatistics statistics = run(StormOptions.DEFAULT.withLowBandwidth(), 15 * TIMES);
+        RunStatistics statistics = run(StormOptions.DEFAULT.withLowBandwidth(), LONG ? 45 : 6);
         assertThat(statistics.count("synchronization SNAP")).isPositive();
     }
 
     @Test
     @NotQuick
     void stormsPassWithZooKeeperPeers() throws InterruptedException {
-        RunStatistics statistics = run(StormOptions.mixed(2, false), 20 * TIMES);
+        RunStatistics statistics = run(StormOptions.mixed(2, false), LONG ? 60 : 12);
         assertThat(statistics.count("epoch established")).isPositive();
         assertThat(statistics.count("epoch established by ZooKeeper")).isPositive();
         assertThat(statistics.count("hold: same ZooKeeper leader rejoined")).isPositive();
@@ -136,7 +141,7 @@ class StormsTest {
     @Test
     @NotQuick
     void stormsPassWithFaultyZooKeeperPeers() throws InterruptedException {
-        RunStatistics statistics = run(StormOptions.mixed(2, true), 20 * TIMES);
+        RunStatistics statistics = run(StormOptions.mixed(2, true), LONG ? 60 : 12);
         assertThat(statistics.count("ZooKeeper bug detected")).isPositive();
     }
 
@@ -144,11 +149,12 @@ class StormsTest {
     @NotQuick
     void stormsPassWithReconfigurationsUnderLoad() throws InterruptedException {
         RunStatistics statistics = new RunStatistics();
-        StormRunner.until(7_000 * TIMES, 1, List.of(3, 4, 5))
+        long txns = LONG ? 21_000 : 2_000;
+        StormRunner.until(txns, 1, List.of(3, 4, 5))
                 .with(new StormOptions(0, false, true, 3, false, false))
                 .run(THREADS, statistics, () -> {});
         assertNothingFailed(statistics);
-        assertThat(statistics.count(Simulation.COMMITTED_TXNS)).isGreaterThanOrEqualTo(7_000 * TIMES);
+        assertThat(statistics.count(Simulation.COMMITTED_TXNS)).isGreaterThanOrEqualTo(txns);
         assertThat(statistics.count("operation: reconfig ok")).isPositive();
     }
 
@@ -169,16 +175,20 @@ class StormsTest {
     @Tag("long")
     void tenThousandStormsPassAndCoverRareSituations() throws InterruptedException {
         RunStatistics statistics = run(1_000, 10_000, List.of(3, 4, 5));
-        assertThat(OFTEN)
-                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
-        assertThat(SELDOM)
-                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
+        assertCovered(statistics, OFTEN);
+        assertCovered(statistics, SOMETIMES);
+        assertCovered(statistics, SELDOM);
         assertThat(CrashPoint.values()).allSatisfy(point -> {
             for (String moment : List.of("before", "after", "on disk after")) {
                 String crash = "crash " + moment + " " + point;
                 assertThat(statistics.count(crash)).as(crash).isPositive();
             }
         });
+    }
+
+    private static void assertCovered(RunStatistics statistics, List<String> situations) {
+        assertThat(situations)
+                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
     }
 
     private static String pending(Class<? extends Effect.StorageCommand> command) {

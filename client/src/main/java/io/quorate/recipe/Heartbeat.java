@@ -8,6 +8,7 @@ import io.quorate.protocol.client.Request;
 final class Heartbeat {
     private final Link link;
     private boolean started;
+    private boolean awaitsEnd;
     private int inFlight;
 
     Heartbeat(Link link) {
@@ -29,11 +30,7 @@ final class Heartbeat {
             return;
         }
         link.environment.schedule(link.clock.heartbeatNanos(), this::beat);
-        link.endOverdueLeases();
-        long remainingNanos = link.clock.remainingNanos(link.now());
-        if (!link.holders.isEmpty() && remainingNanos < 2 * link.clock.heartbeatNanos()) {
-            link.environment.schedule(remainingNanos, link::endOverdueLeases);
-        }
+        endLeasesOnTime();
         if (!link.connected) {
             return;
         }
@@ -49,6 +46,19 @@ final class Heartbeat {
                 // The client would notice the silence only when the lease is nearly over.
                 link.environment.reconnect();
             }
+        }
+    }
+
+    /// The end of the leases may have moved by a little when the timer fires, so it is then set again.
+    private void endLeasesOnTime() {
+        link.endOverdueLeases();
+        long remainingNanos = link.clock.remainingNanos(link.now());
+        if (!awaitsEnd && !link.holders.isEmpty() && remainingNanos < 2 * link.clock.heartbeatNanos()) {
+            awaitsEnd = true;
+            link.environment.schedule(remainingNanos, () -> {
+                awaitsEnd = false;
+                endLeasesOnTime();
+            });
         }
     }
 

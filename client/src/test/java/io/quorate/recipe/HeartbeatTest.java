@@ -1,0 +1,97 @@
+package io.quorate.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.Acl;
+import io.quorate.model.SessionId;
+import io.quorate.model.Stat;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/// With a timeout of 12 s, a lease lasts 10 s, and heartbeats come every second.
+final class HeartbeatTest {
+    private static final SessionId SESSION = new SessionId(1);
+
+    private final ScriptedEnvironment environment = new ScriptedEnvironment();
+    private final Recipes recipes = new Recipes(environment, "", Acl.OPEN, 0);
+
+    private static long nanos(int millis) {
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    @Test
+    void aLeaseEndsOnTimeAfterALateRenewalByLessThanAHeartbeat() {
+        environment.runUntil(500);
+        recipes.onConnected(SESSION, 12_000, 0);
+        Contender holder = hold();
+        recipes.onDisconnected();
+        recipes.onConnected(SESSION, 12_000, nanos(100));
+
+        environment.runUntil(9700);
+        environment.answer(new Response.Multi(List.of()));
+
+        environment.runUntil(10_099);
+        assertThat(holder.end()).isNotDone();
+        environment.runUntil(10_100);
+        assertThat(holder.end()).isCompletedWithValue(Contender.End.TIMED_OUT);
+    }
+
+    private Contender hold() {
+        Contender contender = recipes.contend(new LockSpec("/lock", LockKind.MUTEX, "", false), true);
+        String path = environment.requests.getFirst().path() + "0000000000";
+        environment.answer(new Response.Created(path, new Stat(1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 1)));
+        environment.answer(new Response.Names(List.of(path.substring("/lock/".length()))));
+        assertThat(contender.result()).isCompletedWithValue(true);
+        return contender;
+    }
+
+    private static final class ScriptedEnvironment implements Environment {
+        private record Timer(long atNanos, Runnable task) {}
+
+        final List<Request> requests = new ArrayList<>();
+        private final Deque<Consumer<Reply>> unanswered = new ArrayDeque<>();
+        private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::atNanos));
+        private long nowNanos;
+
+        void answer(Response response) {
+            unanswered.remove().accept(Reply.of(response));
+        }
+
+        void runUntil(int millis) {
+            while (!timers.isEmpty() && timers.element().atNanos() <= nanos(millis)) {
+                Timer due = timers.remove();
+                nowNanos = due.atNanos();
+                due.task().run();
+            }
+            nowNanos = nanos(millis);
+        }
+
+        @Override
+        public long nanoTime() {
+            return nowNanos;
+        }
+
+        @Override
+        public void schedule(long delayNanos, Runnable task) {
+            timers.add(new Timer(nowNanos + delayNanos, task));
+        }
+
+        @Override
+        public void send(Request request, Consumer<Reply> onReply) {
+            requests.add(request);
+            unanswered.add(onReply);
+        }
+
+        @Override
+        public void reconnect() {}
+    }
+}

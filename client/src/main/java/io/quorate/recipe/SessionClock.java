@@ -81,8 +81,9 @@ final class SessionClock {
         return validUntilNanos - nowNanos;
     }
 
-    /// Whether a new lease would last long enough to be renewed.
+    /// Whether a new lease would last long enough to be renewed. After a pause, that takes up to one heartbeat until
+    /// the next request, and four more until a write can prove that the leader knows of it.
     boolean allowsLease(long nowNanos) {
-        return remainingNanos(nowNanos) >= timeoutNanos / 3;
+        return remainingNanos(nowNanos) >= 5 * heartbeatNanos();
     }
 }

@@ -44,4 +44,13 @@ final class SessionClockTest {
         assertThat(clock.remainingNanos(at(11))).isEqualTo(at(1));
         assertThat(clock.allowsLease(at(11))).isFalse();
     }
+
+    @Test
+    void noLeaseIsGrantedThatWouldEndBeforeHeartbeatsCanRenewIt() {
+        clock.onCommitted(clock.provableAt(at(1)));
+
+        // After a pause until 7 s, heartbeats follow at 8, 9, 10, 11 and 12 s. The lease would end at 11 s.
+        assertThat(clock.allowsLease(at(7))).isFalse();
+        assertThat(clock.allowsLease(at(6))).isTrue();
+    }
 }

@@ -166,7 +166,8 @@ public final class Presence extends Recipe<Void> {
             long owner = found.stat().ephemeralOwner();
             if (owner != link.session.value()) {
                 next = !result.isDone() || sessions.contains(owner) ? Next.REPLACE : Next.NOTHING;
-            } else if (!result.isDone() && !Arrays.equals(found.data(), data)) {
+            } else if (!Arrays.equals(found.data(), data)) {
+                // Also after a late update by the process that had the znode before: no request can check the owner.
                 next = Next.UPDATE;
             } else {
                 next = Next.NOTHING;

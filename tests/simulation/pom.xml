@@ -25,6 +25,10 @@
       <artifactId>quorate-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -35,12 +39,6 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The client's parsers are fuzzed, too. -->
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -4,6 +4,7 @@ import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormGenerator;
 import io.quorate.simulation.plan.StormOptions;
+import io.quorate.simulation.recipe.RecipesCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
         name = "quorate simulate",
         mixinStandardHelpOptions = true,
         sortOptions = false,
+        subcommands = RecipesCommand.class,
         description = {
             "Runs whole ensembles with random faults in virtual time, and checks the invariants after every "
                     + "step. One such run is a storm. The same seed gives the same storm.",

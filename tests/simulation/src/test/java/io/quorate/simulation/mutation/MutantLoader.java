@@ -2,25 +2,33 @@ package io.quorate.simulation.mutation;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Loads its own copy of all project classes, some of them mutated. Libraries and the JDK are shared.
+/// Loads its own copy of project classes, some of them mutated. Libraries and the JDK are shared.
 final class MutantLoader extends ClassLoader {
-    private static final String PROJECT_PREFIX = "io.quorate.";
+    static final List<String> PROJECT = List.of("io.quorate.");
 
+    /// The servers are shared too, and so stay compiled from one mutant to the next.
+    static final List<String> RECIPES =
+            List.of("io.quorate.recipe.", "io.quorate.simulation.recipe.", RecipeSeedRun.class.getName());
+
+    private final List<String> prefixes;
     private final ClassLoader original;
     private final Map<String, byte[]> mutated;
 
-    MutantLoader(ClassLoader original, Map<String, byte[]> mutated) {
+    /// @param prefixes of the names of the classes to copy
+    MutantLoader(ClassLoader original, List<String> prefixes, Map<String, byte[]> mutated) {
         super(original);
+        this.prefixes = prefixes;
         this.original = original;
         this.mutated = mutated;
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(PROJECT_PREFIX)) {
+        if (prefixes.stream().noneMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// ```
 /// A one-line title.
 /// Details: which schedule triggers the bug, and which invariant should detect it.
-/// A line may end with "Needs operators.", "Needs ZooKeepers." or "Needs disasters."
+/// A line may end with "Needs operators.", "Needs ZooKeepers.", "Needs disasters." or "Needs recipes."
 /// --- path/of/a/Source.java
 /// @@
 ///  a context line
@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 /// @param needsOperators whether the bug needs reconfigurations, which few storms have by default
 /// @param needsZooKeepers whether the bug needs ZooKeeper peers, which no storm has by default
 /// @param needsDisasters whether the bug needs a loss of data, which few storms have by default
+/// @param needsRecipes whether the bug is in the client's recipes, which have runs of their own
 /// @param changes the changes by source path, relative to the root of the repository
 record Mutation(
         String name,
@@ -35,6 +36,7 @@ record Mutation(
         boolean needsOperators,
         boolean needsZooKeepers,
         boolean needsDisasters,
+        boolean needsRecipes,
         Map<String, List<Change>> changes) {
     /// Replaces the lines `before` with the lines `after`.
     record Change(List<String> before, List<String> after) {}
@@ -77,6 +79,7 @@ record Mutation(
                 needs("operators", lines),
                 needs("ZooKeepers", lines),
                 needs("disasters", lines),
+                needs("recipes", lines),
                 changes);
     }
 

@@ -53,8 +53,9 @@ final class MutationSearch implements Closeable {
     /// Tries the seeds from `first` to `last` until the mutant fails where the original code passes.
     Result find(Mutation mutation, long first, long last) throws IOException {
         long begun = cpuNanos();
-        LongFunction<String[]> original =
-                new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
+        LongFunction<String[]> original = mutation.needsRecipes()
+                ? new RecipeSeedRun()
+                : new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
         LongFunction<String[]> runs = mutant(mutation);
         for (long seed = first; seed <= last; seed++) {
             String[] failure = runs.apply(seed);
@@ -77,8 +78,16 @@ final class MutationSearch implements Closeable {
     @SuppressWarnings("unchecked")
     private LongFunction<String[]> mutant(Mutation mutation) throws IOException {
         Map<String, byte[]> classes = compile(mutation);
-        ClassLoader loader = new MutantLoader(MutationSearch.class.getClassLoader(), classes);
+        ClassLoader loader = new MutantLoader(
+                MutationSearch.class.getClassLoader(),
+                mutation.needsRecipes() ? MutantLoader.RECIPES : MutantLoader.PROJECT,
+                classes);
         try {
+            if (mutation.needsRecipes()) {
+                return (LongFunction<String[]>) loader.loadClass(RecipeSeedRun.class.getName())
+                        .getConstructor()
+                        .newInstance();
+            }
             return (LongFunction<String[]>) loader.loadClass(SeedRun.class.getName())
                     .getDeclaredConstructor(boolean.class, boolean.class, boolean.class)
                     .newInstance(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());

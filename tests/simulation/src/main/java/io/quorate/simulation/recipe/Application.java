@@ -1,0 +1,163 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.recipe.LockKind;
+import io.quorate.recipe.RecipeFailure;
+import io.quorate.simulation.report.InvariantViolation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// A process that uses all recipes: threads that take locks, a registration, and views that come and go.
+final class Application {
+    private static final int MAX_VIEWS = 3;
+
+    /// What the applications of a run use. Few paths give more contention, and many give more mixtures.
+    record Workload(List<String> locks, List<String> services, int threads) {
+        static Workload of(RandomGenerator random) {
+            return new Workload(
+                    random.nextBoolean() ? Locks.ALL : List.of(Stage.pick(random, Locks.ALL)),
+                    Registrations.SERVICES.subList(0, 1 + random.nextInt(2)),
+                    Stage.pick(random, 1, 1, 2));
+        }
+    }
+
+    final RecipeClient client;
+    final Registrant registrant;
+
+    private final Stage stage;
+    private final LeaseChecker leases;
+    private final Registrations registrations;
+    private final Workload workload;
+    private final RandomGenerator random;
+    private final List<LockUser> threads = new ArrayList<>();
+    private final List<CheckedView> views = new ArrayList<>();
+    private @Nullable Attempt probe;
+
+    Application(Stage stage, RecipeClient client, Workload workload, LeaseChecker leases, Registrations registrations) {
+        this.stage = stage;
+        this.client = client;
+        this.workload = workload;
+        this.leases = leases;
+        this.registrations = registrations;
+        random = client.process.random();
+        registrant = new Registrant(
+                stage,
+                client,
+                workload.services().get(client.host % workload.services().size()));
+        for (int i = 0; i < workload.threads(); i++) {
+            threads.add(new LockUser(stage, leases, client, workload.locks()));
+        }
+        client.process.afterStep(this::poll);
+        client.process.schedule(0, () -> {
+            registrant.register(false);
+            watch();
+            changeLater();
+        });
+    }
+
+    /// The result of a recipe that is done. No fault of a run justifies a failure.
+    static <T> T resultOf(String what, CompletableFuture<T> result) {
+        if (result.isCompletedExceptionally()) {
+            throw unexpected(what, result);
+        }
+        return result.resultNow();
+    }
+
+    static InvariantViolation unexpected(String what, CompletableFuture<?> failed) {
+        return new InvariantViolation(
+                "R-NO-ERROR",
+                "%s fails with %s",
+                what,
+                failed.exceptionNow() instanceof RecipeFailure failure
+                        ? "code " + failure.code() + " for " + failure.path()
+                        : failed.exceptionNow());
+    }
+
+    private void watch() {
+        String path = random.nextInt(4) == 0 ? Locks.ELECTION : Stage.pick(random, workload.services());
+        views.add(new CheckedView(stage, client, registrations, path));
+    }
+
+    private void changeLater() {
+        client.process.schedule(stage.timeouts(random, 0, random.nextInt(3) == 0 ? 0.005 : 2), () -> {
+            if (stage.isCalm() || !client.isOpen()) {
+                return;
+            }
+            switch (random.nextInt(6)) {
+                case 0 -> registrant.unregister();
+                case 1, 2 -> registrant.register(random.nextInt(4) == 0);
+                default -> {
+                    int index = random.nextInt(MAX_VIEWS);
+                    if (index < views.size()) {
+                        views.remove(index).close();
+                    } else {
+                        watch();
+                    }
+                }
+            }
+            changeLater();
+        });
+    }
+
+    private void poll() {
+        if (!client.isOpen()) {
+            return;
+        }
+        threads.forEach(LockUser::poll);
+        views.forEach(CheckedView::poll);
+        registrant.poll();
+        for (String lock : workload.locks()) {
+            if (client.hasCaughtUpWith(lock)) {
+                leases.checkNoOrphans(client, lock);
+            }
+        }
+        if (probe != null && probe.token != 0) {
+            leases.follow(probe);
+        } else if (probe != null && probe.contender.result().isDone()) {
+            leases.onGranted(probe);
+        }
+    }
+
+    /// Takes a lock, and keeps it until {@link #leaveAll}.
+    Attempt hold(String lock) {
+        probe = leases.begin(client, lock, LockKind.MUTEX, false, true);
+        return probe;
+    }
+
+    /// Closes the recipes and the session.
+    void close() {
+        client.close();
+        if (leases.holders().contains(client) || !client.recipes.isIdle()) {
+            throw new InvariantViolation("R-LEAK", "%s is closed, but still has leases or recipes", client.process);
+        }
+    }
+
+    /// Ends all recipes, and keeps the session.
+    void leaveAll() {
+        views.forEach(CheckedView::close);
+        views.clear();
+        registrant.unregister();
+        if (probe != null) {
+            probe.left = true;
+            var _ = probe.contender.leave();
+        }
+    }
+
+    /// What has not come to rest yet, or null.
+    @Nullable
+    InvariantViolation unsettled() {
+        for (LockUser thread : threads) {
+            Object unfinished = thread.unfinished();
+            if (unfinished != null) {
+                return new InvariantViolation("R-SERVED", "%s still waits for %s", client.process, unfinished);
+            }
+        }
+        return views.stream()
+                .filter(view -> !view.isRight())
+                .findFirst()
+                .map(CheckedView::wrong)
+                .orElse(null);
+    }
+}

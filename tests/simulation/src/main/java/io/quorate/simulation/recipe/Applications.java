@@ -1,0 +1,98 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.protocol.client.Request;
+import io.quorate.recipe.Reply;
+import io.quorate.tree.Znode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// The processes of a run: the applications, and an operator who deletes znodes.
+final class Applications {
+    static final int OPERATOR_HOST = 0;
+
+    final LeaseChecker leases;
+    final RecipeClient operator;
+
+    private final Stage stage;
+    private final Registrations registrations;
+    private final Application.Workload workload;
+    private final RecipeClient.Tap tap;
+    private final List<Application> started = new ArrayList<>();
+
+    /// @param ambushes aims faults at requests and replies
+    Applications(Stage stage, Ambushes ambushes) {
+        this.stage = stage;
+        tap = new Traffic(ambushes);
+        operator = new RecipeClient(stage, "operator", OPERATOR_HOST, tap);
+        leases = new LeaseChecker(stage, operator::hasHad);
+        new GuardChecker(stage, leases);
+        registrations = new Registrations(stage);
+        RandomGenerator random = stage.streams.stream("workload");
+        workload = Application.Workload.of(random);
+        for (int host = Stage.pick(random, 2, 3, 3, 4); host > 0; host--) {
+            start(host);
+        }
+    }
+
+    /// Starts a process, whether or not the host has one.
+    void start(int host) {
+        RecipeClient client = new RecipeClient(stage, "host" + host + "." + started.size(), host, tap);
+        started.add(new Application(stage, client, workload, leases, registrations));
+    }
+
+    List<Application> running() {
+        return started.stream()
+                .filter(application -> application.client.isOpen())
+                .toList();
+    }
+
+    private final class Traffic implements RecipeClient.Tap {
+        private final Ambushes ambushes;
+
+        Traffic(Ambushes ambushes) {
+            this.ambushes = ambushes;
+        }
+
+        @Override
+        public void onSending(RecipeClient client, Wire wire, Request request) {
+            ambushes.onSending(client, wire, request, leases.leaseOf(client));
+        }
+
+        @Override
+        public void onDialed(RecipeClient client) {
+            ambushes.onDialed(client);
+        }
+
+        @Override
+        public void onReply(RecipeClient client, Request request, Reply reply) {
+            if (reply.code() == Reply.CONNECTION_LOSS
+                    && request instanceof Request.Create create
+                    && isCommitted(create)) {
+                stage.count(Situation.REPLY_TO_A_CREATE_LOST);
+            }
+            if (reply.failedOperation() == 0
+                    && request instanceof Request.Multi multi
+                    && multi.operations().size() == 2
+                    && multi.operations().getFirst() instanceof Request.Check) {
+                stage.count(Situation.GUARDED_WRITE_REJECTED_BY_SERVERS);
+            }
+        }
+
+        private boolean isCommitted(Request.Create create) {
+            String parent = Truth.parent(String.valueOf(create.path()));
+            for (Znode znode : stage.truth.children(parent)) {
+                if (Locks.isLock(parent) && Arrays.equals(znode.data(), create.data())) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        @Override
+        public void onWoken(RecipeClient client, String deleted, List<Request> requests) {
+            leases.onWoken(client, deleted, requests);
+        }
+    }
+}

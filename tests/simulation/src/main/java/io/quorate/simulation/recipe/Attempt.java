@@ -1,0 +1,70 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.model.SessionId;
+import io.quorate.recipe.Contender;
+import io.quorate.recipe.LockKind;
+import io.quorate.recipe.LockSpec;
+
+/// One attempt to get a lock, and the lease that may follow, as the application knows it.
+final class Attempt {
+    final RecipeClient client;
+    final LockSpec lock;
+    final Contender contender;
+
+    /// The session in which the attempt began.
+    final SessionId firstSession;
+
+    /// The session of the lease.
+    SessionId session = SessionId.NONE;
+
+    /// Zero until the lease is granted.
+    long token;
+
+    // By the clock of the process.
+    long grantedNanos;
+    long validUntilNanos;
+
+    /// Whether the application has released the lock or given up.
+    boolean left;
+
+    /// Whether a lease that excludes this one was granted later.
+    boolean succeeded;
+
+    /// The number of guarded writes that were committed.
+    int writes;
+
+    /// @param lock its owner is unique, and names this attempt
+    Attempt(RecipeClient client, LockSpec lock, boolean waits) {
+        this.client = client;
+        this.lock = lock;
+        firstSession = client.sessionId();
+        contender = client.recipes.contend(lock, waits);
+    }
+
+    boolean isShared() {
+        return lock.kind() == LockKind.READ;
+    }
+
+    boolean excludes(Attempt other) {
+        return lock.path().equals(other.lock.path()) && !(isShared() && other.isShared());
+    }
+
+    /// Whether the application has a lease and was not told of its end.
+    boolean holds() {
+        return token != 0 && client.process.isAlive() && !contender.end().isDone();
+    }
+
+    /// What `isValid` would return. Asking the contender could end the lease, and hide that nothing else does.
+    boolean isValid() {
+        return holds() && overdueNanos() < 0;
+    }
+
+    long overdueNanos() {
+        return client.process.nanoTime() - validUntilNanos;
+    }
+
+    @Override
+    public String toString() {
+        return lock.owner();
+    }
+}

@@ -1,0 +1,159 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.recipe.Mirror;
+import io.quorate.simulation.report.InvariantViolation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// A view of a service or of an election, which is compared with the committed state whenever it has caught up.
+final class CheckedView implements Mirror.Listener<CheckedView.Child> {
+    record Child(String name, String data) {
+        @Override
+        public String toString() {
+            return name + "=" + data;
+        }
+    }
+
+    private final Stage stage;
+    private final RecipeClient client;
+    private final Registrations registrations;
+    private final String path;
+    private final boolean isService;
+    private final long changeBeforeStart;
+    private final Mirror<Child> mirror;
+
+    /// The zxid at which each child was read last.
+    private final Map<String, Long> readAt = new HashMap<>();
+
+    private List<Child> shown = List.of();
+    private boolean stale = true;
+    private boolean closed;
+
+    /// The number of the connection on which the view became complete, or 0.
+    private int firstConnection;
+
+    /// The change with which `shown` was compared last, or -1 if the view has changed since.
+    private long comparedZxid = -1;
+
+    private long laggingBehindZxid;
+    private long laggingSinceNanos;
+
+    CheckedView(Stage stage, RecipeClient client, Registrations registrations, String path) {
+        this.stage = stage;
+        this.client = client;
+        this.registrations = registrations;
+        this.path = path;
+        changeBeforeStart = stage.truth.lastChange(path);
+        isService = !Locks.isLock(path);
+        client.process.note(() -> "WATCHES " + path);
+        mirror = client.recipes.mirror(path, isService, this);
+    }
+
+    @Override
+    public Child decode(String name, byte @Nullable [] data) {
+        readAt.put(name, client.seenZxid());
+        return new Child(name, Truth.text(data));
+    }
+
+    @Override
+    public void onChange(List<Child> children, boolean nowStale) {
+        client.process.note(() -> "SEES " + children + " in " + path + (nowStale ? ", stale" : ""));
+        for (Child child : shown) {
+            if (isService
+                    && children.stream().noneMatch(other -> other.name().equals(child.name()))
+                    && !registrations.wasMissingAfter(
+                            path + "/" + child.name(), readAt.getOrDefault(child.name(), 0L))) {
+                throw new InvariantViolation("R-VIEW-GAP", "%s has dropped %s, which was never missing", this, child);
+            }
+        }
+        if (children.isEmpty() && !shown.isEmpty() && bridges()) {
+            throw new InvariantViolation("R-VIEW-GAP", "%s is empty right after a reconnect", this);
+        }
+        if (nowStale && !stale && !closed) {
+            stage.count(Situation.VIEW_BECAME_STALE);
+        }
+        if (!nowStale && firstConnection == 0) {
+            firstConnection = client.connections();
+            if (client.seenZxid() < changeBeforeStart) {
+                throw new InvariantViolation("R-VIEW", "%s begins with a state that was already outdated", this);
+            }
+        }
+        shown = children;
+        stale = nowStale;
+        comparedZxid = -1;
+        laggingSinceNanos = stage.now();
+    }
+
+    /// Whether the instances may still be on their way back from an outage.
+    private boolean bridges() {
+        return isService && client.connections() > firstConnection && client.connectedForNanos() < stage.timeoutNanos;
+    }
+
+    void close() {
+        client.process.note(() -> "STOPS WATCHING " + path);
+        closed = true;
+        mirror.cancel();
+    }
+
+    /// Called after each step of the process.
+    void poll() {
+        if (mirror.result().isCompletedExceptionally()) {
+            throw Application.unexpected(toString(), mirror.result());
+        }
+        if (!stale && !client.isConnected()) {
+            throw new InvariantViolation("R-VIEW-STALE", "%s has no connection, and is not stale", this);
+        }
+        long changeZxid = stage.truth.lastChange(path);
+        if (comparedZxid == changeZxid) {
+            return;
+        }
+        if (laggingBehindZxid != changeZxid) {
+            laggingBehindZxid = changeZxid;
+            laggingSinceNanos = stage.now();
+        }
+        if (client.hasCaughtUpWith(path)) {
+            compare();
+            comparedZxid = changeZxid;
+        } else if (!stale
+                && Math.min(stage.now() - laggingSinceNanos, client.process.runningNanos()) > stage.timeoutNanos / 2
+                && !shown.equals(committed())) {
+            throw new InvariantViolation(
+                    "R-VIEW-STALE", "%s is outdated for half a session timeout, and is not stale", this);
+        }
+    }
+
+    private void compare() {
+        if (isRight()) {
+            stage.count(Situation.VIEW_COMPARED);
+        } else if (stale && isService && committed().isEmpty() && client.connections() > firstConnection) {
+            stage.count(Situation.VIEW_WITHHELD_AN_EMPTY_LIST);
+        } else {
+            throw wrong();
+        }
+    }
+
+    boolean isRight() {
+        return !stale && mirror.result().isDone() && shown.equals(committed());
+    }
+
+    InvariantViolation wrong() {
+        return new InvariantViolation(
+                "R-VIEW", "%s shows %s%s, expected %s", this, shown, stale ? " and is stale" : "", committed());
+    }
+
+    private List<Child> committed() {
+        List<Child> children = new ArrayList<>();
+        stage.truth
+                .children(path)
+                .forEach(znode -> children.add(new Child(znode.nameString(), Truth.text(znode.data()))));
+        return children;
+    }
+
+    @Override
+    public String toString() {
+        return "the view of " + client.process + " on " + path;
+    }
+}

@@ -1,0 +1,110 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.recipe.GuardedRequest;
+import io.quorate.recipe.RecipeFailure;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.tree.Znode;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What a holder does with its guard, one request at a time: it reads the lock's counter, and unless the lease is
+/// shared, it raises the counter, or creates and deletes a znode.
+final class GuardedWork {
+    private final Stage stage;
+    private final LeaseChecker leases;
+    private final Attempt lease;
+    private final ClientProcess process;
+    private final String counter;
+
+    private @Nullable GuardedRequest request;
+    private Consumer<Optional<byte[]>> onResult = _ -> {};
+    private int acknowledgedWrites;
+
+    GuardedWork(Stage stage, LeaseChecker leases, Attempt lease) {
+        this.stage = stage;
+        this.leases = leases;
+        this.lease = lease;
+        process = lease.client.process;
+        counter = Locks.counter(lease.lock.path());
+    }
+
+    /// Goes on until a request fails, so also for a moment after the end of the lease.
+    void start() {
+        send(GuardedRequest.Kind.GET_DATA, counter, 0, this::onCounter);
+    }
+
+    private void onCounter(Optional<byte[]> data) {
+        long number = GuardChecker.number(data.orElse(null));
+        if (!lease.isValid()) {
+            throw new InvariantViolation("R-GUARD", "%s has ended, but a guarded read succeeds", lease);
+        }
+        Znode committed = stage.truth.tree().find(counter);
+        if (!leases.isEvicted(lease) && number != GuardChecker.number(committed == null ? null : committed.data())) {
+            throw new InvariantViolation("R-GUARD", "%s has read the outdated value %d of %s", lease, number, counter);
+        }
+        if (lease.isShared()) {
+            later(this::start);
+        } else if (process.random().nextInt(3) == 0) {
+            String scratch = Locks.scratch(lease);
+            write(
+                    GuardedRequest.Kind.CREATE,
+                    scratch,
+                    1,
+                    () -> write(GuardedRequest.Kind.DELETE, scratch, 0, this::start));
+        } else {
+            write(
+                    data.isEmpty() ? GuardedRequest.Kind.CREATE : GuardedRequest.Kind.SET_DATA,
+                    counter,
+                    number + 1,
+                    this::start);
+        }
+    }
+
+    private void write(GuardedRequest.Kind kind, String path, long number, Runnable next) {
+        later(() -> send(kind, path, number, _ -> {
+            if (lease.writes != ++acknowledgedWrites) {
+                throw new InvariantViolation(
+                        "R-GUARD", "%s of %s by %s succeeds, but is not committed", kind, path, lease);
+            }
+            next.run();
+        }));
+    }
+
+    private void later(Runnable step) {
+        process.schedule(stage.timeouts(process.random(), 0, process.random().nextBoolean() ? 0.01 : 0.5), step);
+    }
+
+    private void send(GuardedRequest.Kind kind, String path, long number, Consumer<Optional<byte[]>> next) {
+        boolean wasValid = lease.isValid();
+        request = lease.client.recipes.guard(lease.contender, kind, path, GuardChecker.data(number, lease));
+        onResult = next;
+        if (!wasValid && !request.result().isCompletedExceptionally()) {
+            throw new InvariantViolation("R-GUARD", "%s has ended, but its guard accepts a request", lease);
+        }
+    }
+
+    /// Called after each step of the process.
+    void poll() {
+        GuardedRequest pending = request;
+        if (pending == null) {
+            return;
+        }
+        if (!pending.result().isDone()) {
+            if (!lease.holds()) {
+                throw new InvariantViolation("R-GUARD", "%s has ended, but a guarded request still waits", lease);
+            }
+            return;
+        }
+        request = null;
+        if (!pending.result().isCompletedExceptionally()) {
+            onResult.accept(pending.result().resultNow());
+        } else if (pending.result().exceptionNow() instanceof RecipeFailure failure
+                && failure.code() == RecipeFailure.LEASE_ENDED
+                && !lease.holds()) {
+            stage.count(Situation.GUARDED_REQUEST_ENDED_WITH_ITS_LEASE);
+        } else if (!leases.isEvicted(lease)) {
+            throw Application.unexpected("a guarded request of " + lease, pending.result());
+        }
+    }
+}

@@ -1,0 +1,271 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.model.EventType;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.recipe.LockKind;
+import io.quorate.recipe.LockSpec;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.tree.Change;
+import io.quorate.tree.Znode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the leases of all processes against each other and against the committed queues.
+final class LeaseChecker {
+    /// The share of the margin that clocks with different rates leave at least.
+    private static final double MARGIN_AFTER_DRIFT = 0.75;
+
+    private static final long TIMER_TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final Stage stage;
+    private final Predicate<SessionId> isOperator;
+    private final Map<String, Attempt> attempts = new LinkedHashMap<>();
+    private final List<Attempt> leases = new ArrayList<>();
+
+    /// The tokens of which an operator has deleted a znode. Only the guard protects such a lease.
+    private final Set<Long> evicted = new HashSet<>();
+
+    private final Set<String> locksWithEvictions = new HashSet<>();
+    private final Map<String, Integer> wokenByDeletion = new HashMap<>();
+    private final Map<SessionId, Long> sessionZxids = new HashMap<>();
+
+    LeaseChecker(Stage stage, Predicate<SessionId> isOperator) {
+        this.stage = stage;
+        this.isOperator = isOperator;
+        stage.truth.onCommit(this::onCommit);
+    }
+
+    Attempt begin(RecipeClient client, String path, LockKind kind, boolean visibleToKazoo, boolean waits) {
+        String name = client.process + "#" + attempts.size();
+        client.process.note(() -> "%s %s %s as %s".formatted(waits ? "ACQUIRES" : "TRIES", kind, path, name));
+        Attempt attempt = new Attempt(client, new LockSpec(path, kind, name, visibleToKazoo), waits);
+        attempts.put(name, attempt);
+        return attempt;
+    }
+
+    Attempt named(String name) {
+        return Objects.requireNonNull(attempts.get(name), name);
+    }
+
+    boolean isEvicted(Attempt lease) {
+        return evicted.contains(lease.token);
+    }
+
+    boolean hasZnode(Attempt lease) {
+        for (Znode znode : stage.truth.children(lease.lock.path())) {
+            if (znode.stat().czxid() == lease.token && Truth.text(znode.data()).equals(lease.lock.owner())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    List<RecipeClient> holders() {
+        return leases.stream().filter(Attempt::holds).map(lease -> lease.client).toList();
+    }
+
+    /// A valid lease of this client, or null.
+    @Nullable
+    Attempt leaseOf(RecipeClient client) {
+        for (Attempt lease : leases) {
+            if (lease.client == client && lease.isValid()) {
+                return lease;
+            }
+        }
+        return null;
+    }
+
+    void onGranted(Attempt lease) {
+        ClientProcess process = lease.client.process;
+        lease.token = lease.contender.token();
+        lease.session = lease.client.sessionId();
+        lease.grantedNanos = process.nanoTime();
+        lease.validUntilNanos = process.nanoTime() + lease.contender.remainingNanos();
+        process.note(() -> "HOLDS " + lease + " with token " + new Zxid(lease.token));
+        if (!lease.isValid()) {
+            throw new InvariantViolation("R-LEASE", "%s is granted, but has already ended", lease);
+        }
+        if (!isEvicted(lease)) {
+            for (Attempt earlier : leases) {
+                compare(earlier, lease);
+            }
+            if (!hasZnode(lease)) {
+                throw new InvariantViolation("R-TOKEN", "%s is granted, but has no znode with its token", lease);
+            }
+        }
+        leases.add(lease);
+        if (!lease.isShared()) {
+            stage.count(Situation.EXCLUSIVE_LEASE_GRANTED);
+        }
+        if (!lease.firstSession.equals(SessionId.NONE) && !lease.firstSession.equals(lease.client.sessionId())) {
+            stage.count(Situation.LEASE_GRANTED_IN_A_LATER_SESSION);
+        }
+    }
+
+    private void compare(Attempt earlier, Attempt lease) {
+        if (!earlier.excludes(lease)) {
+            if (earlier.isValid() && earlier.lock.path().equals(lease.lock.path())) {
+                stage.count(Situation.SHARED_LEASES_OVERLAP);
+            }
+            return;
+        }
+        earlier.succeeded = true;
+        if (earlier.holds() && !isEvicted(earlier)) {
+            if (earlier.isValid()) {
+                throw new InvariantViolation("R-EXCLUSIVE", "%s is granted while %s is valid", lease, earlier);
+            }
+            if (!earlier.client.process.isPaused()) {
+                throw new InvariantViolation("R-LOSS", "%s is granted before %s is reported lost", lease, earlier);
+            }
+            stage.count(Situation.LEASE_GRANTED_WHILE_FORMER_HOLDER_IS_PAUSED);
+        }
+        if (lease.token <= earlier.token) {
+            throw new InvariantViolation(
+                    "R-TOKEN",
+                    "%s has token %s, and before it %s had %s",
+                    lease,
+                    new Zxid(lease.token),
+                    earlier,
+                    new Zxid(earlier.token));
+        }
+    }
+
+    /// Called after each step of the holder's process.
+    void follow(Attempt lease) {
+        RecipeClient client = lease.client;
+        if (lease.isValid()) {
+            long untilNanos = client.process.nanoTime() + lease.contender.remainingNanos();
+            if (untilNanos - lease.validUntilNanos < 0) {
+                throw new InvariantViolation("R-LEASE", "%s ends earlier than it has said", lease);
+            }
+            lease.validUntilNanos = untilNanos;
+        } else if (lease.holds() && lease.overdueNanos() > TIMER_TOLERANCE_NANOS && !client.process.isPaused()) {
+            throw new InvariantViolation(
+                    "R-LOSS",
+                    "%s has ended %d ms ago, and is not reported lost",
+                    lease,
+                    TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()));
+        }
+        // A holder begins to watch its znodes at a heartbeat.
+        long watchedAfterNanos = stage.timeoutNanos / 2;
+        if (lease.holds()
+                && isEvicted(lease)
+                && !lease.lock.visibleToKazoo()
+                && client.hasCaughtUpWith(lease.lock.path())
+                && client.process.nanoTime() - lease.grantedNanos > watchedAfterNanos
+                && client.connectedForNanos() > watchedAfterNanos
+                && client.process.runningNanos() > watchedAfterNanos) {
+            throw new InvariantViolation("R-LOSS", "the znode of %s is deleted, and it is not reported lost", lease);
+        }
+    }
+
+    /// A create of a session that the client has given up may still arrive later; its expiry removes that znode.
+    void checkNoOrphans(RecipeClient client, String path) {
+        for (Znode znode : stage.truth.children(path)) {
+            if (!client.hasHad(znode.owner())) {
+                continue;
+            }
+            Attempt attempt = named(Truth.text(znode.data()));
+            boolean isOrphan = znode.owner().equals(client.sessionId())
+                    ? attempt.left
+                    : (attempt.left || attempt.token == 0)
+                            && znode.stat().czxid() < sessionZxids.getOrDefault(client.sessionId(), 0L);
+            if (isOrphan) {
+                throw new InvariantViolation("R-ORPHAN", "%s has left %s/%s behind", attempt, path, znode.nameString());
+            }
+        }
+    }
+
+    /// A waiter that is woken reads the queue.
+    void onWoken(RecipeClient client, String deleted, List<Request> requests) {
+        String path = Truth.parent(deleted);
+        long woken = requests.stream()
+                .filter(request -> request.op() == OpCode.GET_CHILDREN && path.equals(request.path()))
+                .count();
+        if (woken == 0 || !Locks.isLock(path) || locksWithEvictions.contains(path)) {
+            return;
+        }
+        stage.count(Situation.WAITER_WOKEN);
+        long readers = attempts.values().stream()
+                .filter(attempt ->
+                        attempt.client == client && attempt.isShared() && attempt.token == 0 && !attempt.left)
+                .count();
+        if (wokenByDeletion.merge(deleted, (int) Math.max(0, woken - readers), Integer::sum) > 1) {
+            throw new InvariantViolation("R-ONE-WAKES", "the deletion of %s wakes several exclusive waiters", deleted);
+        }
+    }
+
+    private void onCommit(Truth.Commit commit) {
+        if (commit.txn().txn() instanceof Txn.CreateSession) {
+            sessionZxids.put(commit.session(), commit.txn().zxid().value());
+        }
+        if (commit.txn().txn() instanceof Txn.CloseSession) {
+            // A lease that was released has promised this time too.
+            leases.stream()
+                    .filter(lease -> lease.session.equals(commit.session()) && !lease.client.isClosed())
+                    .forEach(lease -> checkMargin(lease, "its session expires"));
+        }
+        for (Change change : commit.changes()) {
+            if (!Locks.isLock(Truth.parent(change.path()))) {
+                continue;
+            }
+            if (change.type() == EventType.CREATED) {
+                checkQueuedOnce(
+                        change.path(), Objects.requireNonNull(commit.after().find(change.path())));
+            } else {
+                onDeleted(commit, Objects.requireNonNull(commit.before().find(change.path())));
+            }
+        }
+    }
+
+    private void checkQueuedOnce(String path, Znode created) {
+        for (Znode other : stage.truth.children(Truth.parent(path))) {
+            if (other.owner().equals(created.owner())
+                    && Arrays.equals(other.data(), created.data())
+                    && other.stat().czxid() != created.stat().czxid()) {
+                throw new InvariantViolation(
+                        "R-ORPHAN", "%s is created, but its contender has %s", path, other.nameString());
+            }
+        }
+    }
+
+    private void onDeleted(Truth.Commit commit, Znode znode) {
+        Attempt lease = named(Truth.text(znode.data()));
+        if (isOperator.test(commit.session())) {
+            evicted.add(znode.stat().czxid());
+            locksWithEvictions.add(lease.lock.path());
+        }
+        if (lease.token != znode.stat().czxid() || lease.left || isEvicted(lease) || !lease.client.isOpen()) {
+            return;
+        }
+        if (commit.txn().txn() instanceof Txn.CloseSession) {
+            stage.count(Situation.SESSION_OF_A_HOLDER_EXPIRED);
+        }
+        checkMargin(lease, "its znode is deleted");
+    }
+
+    private void checkMargin(Attempt lease, String event) {
+        if (lease.overdueNanos() < stage.timeoutNanos / 6.0 * MARGIN_AFTER_DRIFT) {
+            throw new InvariantViolation(
+                    "R-MARGIN",
+                    "%s ends, and %d ms later %s",
+                    lease,
+                    TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()),
+                    event);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.recipe.Contender;
+import io.quorate.recipe.HolderQuery;
+import io.quorate.recipe.LockKind;
+import io.quorate.simulation.report.InvariantViolation;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// A thread of an application that takes locks and campaigns, one after the other, until the faults end.
+final class LockUser {
+    private final Stage stage;
+    private final LeaseChecker leases;
+    private final RecipeClient client;
+    private final ClientProcess process;
+    private final RandomGenerator random;
+    private final List<String> locks;
+
+    private @Nullable Attempt attempt;
+    private @Nullable GuardedWork work;
+    private @Nullable HolderQuery query;
+    private boolean waits;
+    private boolean lost;
+    private int connectionsAtGrant;
+
+    LockUser(Stage stage, LeaseChecker leases, RecipeClient client, List<String> locks) {
+        this.stage = stage;
+        this.leases = leases;
+        this.client = client;
+        this.locks = locks;
+        process = client.process;
+        random = process.random();
+        rest();
+    }
+
+    private void rest() {
+        process.schedule(stage.timeouts(random, 0, random.nextInt(4) == 0 ? 2 : 0.3), this::begin);
+    }
+
+    private void begin() {
+        if (stage.isCalm() || !client.isOpen()) {
+            return;
+        }
+        String path = Stage.pick(random, locks);
+        if (random.nextInt(12) == 0) {
+            query = client.recipes.queryHolder(path);
+            return;
+        }
+        LockKind kind = switch (path) {
+            case Locks.MUTEX -> LockKind.MUTEX;
+            case Locks.ELECTION -> LockKind.LATCH;
+            default -> random.nextInt(3) == 0 ? LockKind.WRITE : LockKind.READ;
+        };
+        waits = random.nextInt(8) > 0;
+        Attempt begun = leases.begin(client, path, kind, kind != LockKind.LATCH && random.nextInt(5) == 0, waits);
+        attempt = begun;
+        lost = false;
+        if (random.nextInt(4) == 0) {
+            process.schedule(stage.timeouts(random, 0, random.nextBoolean() ? 0.005 : 1), () -> {
+                if (begun.token == 0 && !begun.left) {
+                    stage.count(Situation.WAITER_GAVE_UP);
+                    leave(begun);
+                }
+            });
+        }
+    }
+
+    private void leave(Attempt leaving) {
+        if (leaving != attempt || !client.isOpen()) {
+            return;
+        }
+        if (leaving.isValid() && client.connections() > connectionsAtGrant) {
+            stage.count(Situation.LEASE_OUTLASTS_A_RECONNECT);
+        }
+        process.note(() -> "LEAVES " + leaving);
+        leaving.left = true;
+        var _ = leaving.contender.leave();
+        attempt = null;
+        rest();
+    }
+
+    /// Called after each step of the process.
+    void poll() {
+        if (query != null && query.result().isDone()) {
+            Application.resultOf("a query of " + process, query.result()).ifPresent(leases::named);
+            stage.count(Situation.HOLDER_QUERIED);
+            query = null;
+            rest();
+        }
+        Attempt current = attempt;
+        if (current != null && current.token != 0) {
+            leases.follow(current);
+            if (!lost && !current.holds()) {
+                onLost(current);
+            }
+        } else if (current != null && current.contender.result().isDone()) {
+            onResult(current);
+        }
+        if (work != null) {
+            work.poll();
+        }
+    }
+
+    private void onResult(Attempt current) {
+        if (!Application.resultOf("the attempt " + current, current.contender.result())) {
+            if (waits) {
+                throw new InvariantViolation("R-SERVED", "%s has stopped waiting by itself", current);
+            }
+            stage.count(Situation.LOCK_WAS_NOT_FREE);
+            leave(current);
+            return;
+        }
+        leases.onGranted(current);
+        connectionsAtGrant = client.connections();
+        double longest = stage.isCalm() ? 0.02 : Stage.pick(random, List.of(0.02, 0.1, 0.5, 3.0));
+        long untilCalmNanos = Math.max(stage.calmAtNanos - stage.now(), 0) + stage.timeoutNanos / 50;
+        process.schedule(Math.min(stage.timeouts(random, 0, longest), untilCalmNanos), () -> leave(current));
+        work = random.nextInt(4) == 0 ? null : new GuardedWork(stage, leases, current);
+        if (work != null) {
+            work.start();
+        }
+    }
+
+    private void onLost(Attempt current) {
+        lost = true;
+        Contender.End reason = current.contender.end().resultNow();
+        process.note(() -> "HAS LOST " + current + ": " + reason);
+        if (reason == Contender.End.TIMED_OUT && current.overdueNanos() >= 0) {
+            stage.count(Situation.LEASE_TIMED_OUT);
+        } else if (reason == Contender.End.ZNODE_DELETED && leases.isEvicted(current)) {
+            stage.count(Situation.LEASE_LOST_WITH_ITS_ZNODE);
+        } else if (current.overdueNanos() < 0 && !leases.isEvicted(current)) {
+            throw new InvariantViolation("R-LEASE", "%s ends earlier than it has said: %s", current, reason);
+        }
+        switch (random.nextInt(3)) {
+            case 0 -> leave(current);
+            case 1 -> abandon();
+            default -> {} // The application releases the lock when its work is done.
+        }
+    }
+
+    /// The application never releases the lease that it has lost.
+    private void abandon() {
+        attempt = null;
+        rest();
+    }
+
+    /// What this thread still waits for or holds, or null.
+    @Nullable
+    Object unfinished() {
+        return query != null ? "a query for the holder" : attempt;
+    }
+}

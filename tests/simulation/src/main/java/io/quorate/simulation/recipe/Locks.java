@@ -1,0 +1,33 @@
+package io.quorate.simulation.recipe;
+
+import java.util.List;
+
+/// The paths of the locks, and of the znodes that they protect.
+final class Locks {
+    static final String MUTEX = Stage.CHROOT + "/locks/mutex";
+    static final String READ_WRITE = Stage.CHROOT + "/locks/read-write";
+    static final String ELECTION = Stage.CHROOT + "/election";
+    static final List<String> ALL = List.of(MUTEX, READ_WRITE, ELECTION);
+
+    private static final String GUARDED = Stage.CHROOT + "/guarded-";
+
+    private Locks() {}
+
+    static boolean isLock(String path) {
+        return ALL.contains(path);
+    }
+
+    static boolean isGuarded(String path) {
+        return path.startsWith(GUARDED);
+    }
+
+    /// The znode whose number each holder of the lock raises.
+    static String counter(String lock) {
+        return GUARDED + "counter-" + ALL.indexOf(lock);
+    }
+
+    /// A znode that only this lease creates and deletes.
+    static String scratch(Attempt lease) {
+        return GUARDED + "scratch-" + lease;
+    }
+}

@@ -1,0 +1,198 @@
+package io.quorate.simulation.recipe;
+
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.world.Machine;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// One run: applications use the recipes under faults; then the faults end and everything must come to rest; then
+/// the applications leave all recipes, and nothing may remain.
+public final class RecipeRun {
+    /// A lost election notification is resent within a minute, and sessions of ended processes have to expire.
+    private static final long SETTLE_NANOS = TimeUnit.MINUTES.toNanos(4);
+
+    private final Stage stage;
+    private final Faults faults;
+    private final Applications applications;
+    private @Nullable Throwable failure;
+
+    private RecipeRun(long seed) {
+        stage = new Stage(seed);
+        faults = new Faults(stage);
+        applications = new Applications(stage, new Ambushes(stage, faults));
+        stage.truth.onCommit(this::count);
+    }
+
+    /// Never throws: see {@link #failure}.
+    public static RecipeRun of(long seed) {
+        RecipeRun run = new RecipeRun(seed);
+        try {
+            run.run();
+        } catch (RuntimeException | Error e) { // any error is a finding
+            run.failure = e;
+        }
+        return run;
+    }
+
+    public long seed() {
+        return stage.streams.seed();
+    }
+
+    /// Null if all checks have passed.
+    public @Nullable Throwable failure() {
+        return failure;
+    }
+
+    /// The name of the broken invariant, or of the exception's class; empty if the run has passed.
+    public String failureKind() {
+        if (failure instanceof InvariantViolation violation) {
+            return violation.invariant();
+        }
+        return failure == null ? "" : failure.getClass().getSimpleName();
+    }
+
+    /// How often each {@link Situation} and each {@link Fault} has occurred.
+    public Counters counters() {
+        return stage.counters;
+    }
+
+    public long simulatedNanos() {
+        return stage.now();
+    }
+
+    /// The last faults, requests, replies, events and commits.
+    public String trace(int lines) {
+        return stage.journal.last(lines);
+    }
+
+    private void count(Truth.Commit commit) {
+        if (commit.txn().txn().type() == OpCode.DELETE_CONTAINER) {
+            stage.count(Situation.CONTAINER_REMOVED);
+        }
+        if (commit.txn().zxid().counter() == 1 && !commit.before().zxid().equals(Zxid.ZERO)) {
+            stage.count(Situation.LEADER_CHANGED);
+        }
+    }
+
+    private void run() {
+        faults.servers.startAll();
+        new TimedFaults(stage, faults, applications).schedule();
+        stage.world.runUntil(stage.calmAtNanos);
+        stage.journal.note("FAULT", () -> "all faults end");
+        faults.servers.endAllFaults();
+        stage.world.endRareDelays();
+        await(this::unsettled);
+        if (seed() % 4 == 0) {
+            keepLeaseOverSilence();
+        }
+        applications.running().forEach(Application::leaveAll);
+        await(this::leftOver);
+    }
+
+    private void await(Supplier<@Nullable InvariantViolation> problem) {
+        long deadlineNanos = stage.now() + SETTLE_NANOS;
+        InvariantViolation found;
+        do {
+            runFor(stage.timeoutNanos / 8);
+            found = problem.get();
+        } while (found != null && stage.now() < deadlineNanos);
+        if (found != null) {
+            throw found;
+        }
+    }
+
+    private void runFor(long nanos) {
+        stage.world.runUntil(stage.now() + nanos);
+    }
+
+    private @Nullable InvariantViolation unsettled() {
+        List<Application> running = applications.running();
+        for (Application application : running) {
+            Registrant registrant = application.registrant;
+            InvariantViolation problem = application.unsettled();
+            if (problem != null) {
+                return problem;
+            }
+            if (registrant.isRegistered()
+                    && running.stream()
+                            .noneMatch(other ->
+                                    other.client.host == application.client.host && other.registrant.isPresent())) {
+                return registrant.missing();
+            }
+        }
+        for (String lock : Locks.ALL) {
+            for (Znode znode : stage.truth.children(lock)) {
+                return new InvariantViolation(
+                        "R-ORPHAN", "no application waits, but %s has %s", lock, znode.nameString());
+            }
+        }
+        return null;
+    }
+
+    /// With a healthy ensemble, neither time nor the silence of one connection ends a lease.
+    private void keepLeaseOverSilence() {
+        Application application = applications.running().getFirst();
+        await(this::unhealthy);
+        Attempt lease = application.hold(Locks.MUTEX);
+        await(() -> lease.token != 0 ? null : new InvariantViolation("R-SERVED", "%s gets no free lock", lease));
+        runFor(stage.timeouts(faults.random, 0.5, 1));
+        Wire wire = application.client.wire();
+        if (wire != null) {
+            faults.record(Fault.SILENT_CONNECTION, application.client.process);
+            Faults.silence(wire, stage.now() + stage.timeoutNanos);
+        }
+        runFor(stage.timeoutNanos);
+        if (!lease.isValid()) {
+            throw new InvariantViolation("R-KEPT", "%s has ended, although only one connection has failed", lease);
+        }
+        stage.count(Situation.LEASE_OUTLASTS_A_SILENT_SERVER);
+    }
+
+    private @Nullable InvariantViolation unhealthy() {
+        long epoch = stage.truth.tree().zxid().epoch();
+        for (Machine machine : stage.world.machines()) {
+            if (!machine.isUp()
+                    || !machine.status().serving()
+                    || machine.status().epoch() < epoch) {
+                return new InvariantViolation("I-LIVENESS", "server %s does not serve", machine.id());
+            }
+        }
+        return null;
+    }
+
+    private @Nullable InvariantViolation leftOver() {
+        for (Application application : applications.running()) {
+            RecipeClient client = application.client;
+            if (!client.recipes.isIdle()) {
+                return new InvariantViolation(
+                        "R-LEAK", "%s has left all recipes, but some still exist", client.process);
+            }
+            if (!client.watches().isEmpty()) {
+                return new InvariantViolation(
+                        "R-LEAK", "%s still has the watches %s", client.process, client.watches());
+            }
+        }
+        Tree tree = stage.truth.tree();
+        for (SessionId owner : tree.ephemeralOwners()) {
+            return new InvariantViolation(
+                    "R-ORPHAN",
+                    "session %s still has %s",
+                    owner,
+                    tree.ephemeralsOf(owner).keyList());
+        }
+        for (Machine machine : stage.world.machines()) {
+            if (machine.isUp() && machine.status().counts().watches() > 0) {
+                return new InvariantViolation("R-LEAK", "server %s still has watches", machine.id());
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.simulation.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.simulation.NotQuick;
+import io.quorate.simulation.SimulateMain;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/// Runs the recipes with faults, and asserts that the runs reach the situations that the checks are made for.
+final class RecipeRunsTest {
+    /// A few dozen seeds may miss these.
+    private static final Set<Situation> RARE = EnumSet.of(
+            Situation.LEASE_GRANTED_WHILE_FORMER_HOLDER_IS_PAUSED,
+            Situation.LEASE_LOST_WITH_ITS_ZNODE,
+            Situation.GUARDED_WRITE_COMMITTED_TWICE,
+            Situation.GUARDED_WRITE_REJECTED_BY_SERVERS,
+            Situation.REGISTRATION_WAITS_FOR_ITS_TWIN);
+
+    private final StringWriter out = new StringWriter();
+
+    private static RecipeRuns passed(long seeds) throws InterruptedException {
+        RecipeRuns runs = new RecipeRuns(1, seeds);
+        runs.run(Runtime.getRuntime().availableProcessors(), () -> {});
+        assertThat(runs.passed()).withFailMessage(runs::failureReport).isTrue();
+        return runs;
+    }
+
+    @Test
+    @NotQuick
+    void recipesKeepTheirPromises() throws InterruptedException {
+        RecipeRuns runs = passed(40);
+
+        assertThat(Arrays.stream(Situation.values()).filter(situation -> runs.count(situation.text()) == 0))
+                .isSubsetOf(RARE);
+    }
+
+    @Test
+    @Tag("long")
+    void recipesKeepTheirPromisesInEverySituation() throws InterruptedException {
+        RecipeRuns runs = passed(10_000);
+
+        assertThat(Situation.values())
+                .filteredOn(situation -> runs.count(situation.text()) < 20)
+                .isEmpty();
+        assertThat(Fault.values())
+                .filteredOn(fault -> runs.count(fault.text()) < 100)
+                .isEmpty();
+    }
+
+    @Test
+    void theCommandRepeatsASeedExactly() {
+        RecipeRun run = RecipeRun.of(3);
+
+        assertThat(simulate("recipes", "--seed", "3", "--trace")).isZero();
+
+        assertThat(out.toString()).startsWith(run.trace(Integer.MAX_VALUE)).contains(" HOLDS ", "All checks passed.");
+    }
+
+    @Test
+    void theCommandRejectsOptionsThatItWouldIgnore() {
+        assertThat(simulate("--seeds", "5", "recipes")).isEqualTo(2);
+        assertThat(simulate("recipes", "--trace")).isEqualTo(2);
+        assertThat(simulate("recipes", "--seeds", "0")).isEqualTo(2);
+
+        assertThat(out.toString()).contains("put them after it", "add --seed", "--seeds is 0, expected 1 or more");
+    }
+
+    private int simulate(String... arguments) {
+        PrintWriter writer = new PrintWriter(out, true);
+        return new CommandLine(new SimulateMain()).setOut(writer).setErr(writer).execute(arguments);
+    }
+}

@@ -164,7 +164,7 @@ final class LockedCommandTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 QuorateMain.class.getName()));
-        words.addAll(List.of("lock", "-s", server.address(), "--session-timeout", "6"));
+        words.addAll(List.of("lock", "-s", server.address(), "--session-timeout", "10"));
         words.addAll(List.of(options));
         words.addAll(List.of(PATH, "--", "sh", "-c", script));
         return new ProcessBuilder(words)

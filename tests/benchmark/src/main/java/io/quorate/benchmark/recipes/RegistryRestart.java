@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,7 +31,7 @@ final class RegistryRestart implements Scenario {
     private static final String PARENT = RecipeClient.REGISTRY + "/" + RecipeClient.SERVICE;
     private static final int RESTARTING_ONE_IN = 10;
     private static final int INSTANCES_PER_SHARED_SESSION = 100;
-    private static final long POLL_MILLIS = 100;
+    private static final long QUIET_NANOS = Duration.ofMillis(100).toNanos();
 
     /// The length of the frame, the reply header, the type, the state, and the length of the path.
     private static final int EVENT_BYTES_WITHOUT_PATH = 4 + 16 + 4 + 4 + 4;
@@ -116,21 +115,24 @@ final class RegistryRestart implements Scenario {
         awaitViews(truth);
         long cpuNanos = Scenario.clientsCpuNanos() - cpuBefore;
         Map<String, Long> errors = verify(truth);
-        long nanos = consumers.stream()
-                .mapToLong(consumer -> consumer.changedAt - start)
-                .max()
-                .orElseThrow();
+        long nanos = lastChange() - start;
         return new Measurement(1, (double) nanos, cpuNanos, neededBytes(restarted), errors);
     }
 
-    /// A view is compared only when it has stopped changing, so that polling takes little CPU time from the clients.
+    /// Compares the views only when none has changed for a while, so that polling takes no CPU time from the clients.
     private void awaitViews(Set<Instance> truth) {
-        for (Consumer consumer : consumers) {
-            Boolean _ = Eventually.yields("all views are right", ClientThreads.TIMEOUT, POLL_MILLIS, () -> {
-                boolean quiet = System.nanoTime() - consumer.changedAt > POLL_MILLIS * 1_000_000;
-                return Optional.of(true).filter(_ -> quiet && consumer.sees(truth));
-            });
-        }
+        Eventually.holds(
+                "all views are right",
+                ClientThreads.TIMEOUT,
+                () -> System.nanoTime() - lastChange() > QUIET_NANOS
+                        && consumers.stream().allMatch(consumer -> consumer.sees(truth)));
+    }
+
+    private long lastChange() {
+        return consumers.stream()
+                .mapToLong(consumer -> consumer.changedAt)
+                .max()
+                .orElseThrow();
     }
 
     /// The views must have stayed right, and the server must agree with them.

@@ -34,7 +34,7 @@ final class MutationTest {
 
     @Test
     void everyMutationMatchesTheSource() throws IOException {
-        assertThat(all()).hasSizeGreaterThanOrEqualTo(206);
+        assertThat(all()).hasSizeGreaterThanOrEqualTo(249);
         for (Mutation mutation : all()) {
             mutation.mutate(search::source);
         }

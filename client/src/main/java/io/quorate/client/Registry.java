@@ -17,7 +17,8 @@ public final class Registry {
     /// Registers an instance until the registration or the coordinator is closed, in each new session again.
     ///
     /// It replaces an instance with the same id without a gap: that of this process before a restart, or an earlier
-    /// registration of this coordinator, which is how you change an instance. If this call fails, the earlier
+    /// registration of this coordinator, which is how you change an instance. Changes that others make to its
+    /// znode are undone. If this call fails, the earlier
     /// registration stays.
     ///
     /// @throws RequestException if no server answers within the request timeout

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a copy of the children of a znode. One persistent watch reports which have changed, and only those are
@@ -31,6 +32,12 @@ public final class Mirror<T> extends Recipe<Void> {
 
     /// Bounds the requests in flight.
     private static final int MAX_READS_PER_ROUND = 4096;
+
+    /// Each round copies the list, which took 45 % of a client's CPU time with 2,000 children and rounds back to
+    /// back. So the next round waits, by the size of the list, and takes more changes.
+    private static final long ROUND_NANOS_PER_CHILD = TimeUnit.MICROSECONDS.toNanos(25);
+
+    private static final long MAX_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final String path;
     private final boolean bridgesOutages;
@@ -56,6 +63,8 @@ public final class Mirror<T> extends Recipe<Void> {
     private boolean changed;
     private boolean leaving;
     private long bridgeUntilNanos;
+    private long nextRoundNanos;
+    private boolean awaitsNextRound;
 
     private List<T> published = List.of();
     private boolean publishedStale = true;
@@ -68,6 +77,7 @@ public final class Mirror<T> extends Recipe<Void> {
         this.bridgesOutages = bridgesOutages;
         this.listener = listener;
         this.bridgeUntilNanos = link.now();
+        this.nextRoundNanos = bridgeUntilNanos;
     }
 
     void begin() {
@@ -101,7 +111,23 @@ public final class Mirror<T> extends Recipe<Void> {
             list();
         } else {
             endRound();
+            if (!unread.isEmpty() || !deleted.isEmpty()) {
+                beginRoundWhenDue();
+            }
+        }
+    }
+
+    private void beginRoundWhenDue() {
+        long waitNanos = nextRoundNanos - link.now();
+        if (waitNanos <= 0 || !complete) {
+            nextRoundNanos = link.now() + Math.min(MAX_ROUND_NANOS, children.size() * ROUND_NANOS_PER_CHILD);
             beginRound();
+        } else if (!awaitsNextRound) {
+            awaitsNextRound = true;
+            link.environment.schedule(waitNanos, () -> {
+                awaitsNextRound = false;
+                step();
+            });
         }
     }
 

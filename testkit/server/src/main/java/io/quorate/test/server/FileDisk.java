@@ -5,7 +5,6 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
@@ -15,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A data directory in ZooKeeper's format. The log is not fsynced, as a test need not survive a power failure.
+/// A data directory in ZooKeeper's format.
 final class FileDisk implements ServerDisk {
     private final Path path;
     private @Nullable DataDirectory directory;
@@ -37,7 +36,7 @@ final class FileDisk implements ServerDisk {
                 true,
                 storage.trustEmptySnapshot(),
                 storage.snapshotForm());
-        directory = DataDirectory.open(new RealDisk(), path, path, settings);
+        directory = DataDirectory.open(new UnsyncedDisk(), path, path, settings);
         return StorageWork.recover(directory);
     }
 

@@ -1,8 +1,10 @@
 package io.quorate.metrics;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Finds the most frequent items in bounded memory, with the Space-Saving algorithm (Metwally et al., 2005). A
@@ -16,6 +18,12 @@ final class HeavyHitters {
             Comparator.comparingLong(entry -> entry.getValue().atMost());
 
     private final Map<String, Count> counts = new HashMap<>();
+
+    /// The items that had the lowest count at the last scan. Counts only grow, so one scan serves many evictions.
+    /// A scan for each new item took 7 % of a server's CPU time under a lock, whose znodes all have new names.
+    private final List<String> leastFrequent = new ArrayList<>();
+
+    private long leastCount;
 
     /// @param inherited the count of the item that this one replaced
     private record Count(long atMost, long inherited) {
@@ -34,9 +42,26 @@ final class HeavyHitters {
     }
 
     private long evictLeastFrequent() {
-        Map.Entry<String, Count> least = Collections.min(counts.entrySet(), BY_COUNT);
-        counts.remove(least.getKey());
-        return least.getValue().atMost();
+        while (true) {
+            if (leastFrequent.isEmpty()) {
+                findLeastFrequent();
+            }
+            String item = leastFrequent.removeLast();
+            Count count = counts.get(item);
+            if (count != null && count.atMost() == leastCount) {
+                counts.remove(item);
+                return leastCount;
+            }
+        }
+    }
+
+    private void findLeastFrequent() {
+        leastCount = Collections.min(counts.entrySet(), BY_COUNT).getValue().atMost();
+        counts.forEach((item, count) -> {
+            if (count.atMost() == leastCount) {
+                leastFrequent.add(item);
+            }
+        });
     }
 
     /// Returns a lower bound of each item's count.

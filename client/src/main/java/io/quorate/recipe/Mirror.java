@@ -6,10 +6,7 @@ import io.quorate.protocol.client.Response;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +30,7 @@ public final class Mirror<T> extends Recipe<Void> {
     /// Bounds the requests in flight.
     private static final int MAX_READS_PER_ROUND = 4096;
 
-    /// Each round copies the list, which took 45 % of a client's CPU time with 2,000 children and rounds back to
-    /// back. So the next round waits, by the size of the list, and takes more changes.
+    /// Each round copies the list. So the next round waits, by the size of the list, and takes more changes.
     private static final long ROUND_NANOS_PER_CHILD = TimeUnit.MICROSECONDS.toNanos(25);
 
     private static final long MAX_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -43,7 +39,7 @@ public final class Mirror<T> extends Recipe<Void> {
     private final boolean bridgesOutages;
     private final Listener<T> listener;
 
-    private final SortedMap<String, T> children = new TreeMap<>();
+    private final SortedChildren<T> children = new SortedChildren<>();
     private final Set<String> unread = new LinkedHashSet<>();
     private final Set<String> deleted = new LinkedHashSet<>();
 
@@ -60,7 +56,6 @@ public final class Mirror<T> extends Recipe<Void> {
     /// Lets the copy become complete although children keep changing.
     private int readsUntilComplete;
 
-    private boolean changed;
     private boolean leaving;
     private long bridgeUntilNanos;
     private long nextRoundNanos;
@@ -120,7 +115,7 @@ public final class Mirror<T> extends Recipe<Void> {
     private void beginRoundWhenDue() {
         long waitNanos = nextRoundNanos - link.now();
         if (waitNanos <= 0 || !complete) {
-            nextRoundNanos = link.now() + Math.min(MAX_ROUND_NANOS, children.size() * ROUND_NANOS_PER_CHILD);
+            nextRoundNanos = link.now() + Math.min(MAX_ROUND_NANOS, published.size() * ROUND_NANOS_PER_CHILD);
             beginRound();
         } else if (!awaitsNextRound) {
             awaitsNextRound = true;
@@ -147,25 +142,23 @@ public final class Mirror<T> extends Recipe<Void> {
             unread.clear();
             unread.addAll(names);
             deleted.clear();
-            changed |= children.keySet().retainAll(unread);
+            children.retainAll(unread);
             readsUntilComplete = unread.size();
         });
     }
 
     private void endRound() {
-        for (String name : deleting) {
-            changed |= children.remove(name) != null;
-        }
+        deleting.forEach(children::remove);
         deleting.clear();
         complete |= readsUntilComplete <= 0 || unread.isEmpty();
         if (!complete) {
             return;
         }
-        if (children.isEmpty() && !published.isEmpty() && bridgeUntilNanos - link.now() > 0) {
+        List<T> current = children.values();
+        if (current.isEmpty() && !published.isEmpty() && bridgeUntilNanos - link.now() > 0) {
             publish(published, true);
         } else {
-            publish(changed ? List.copyOf(children.values()) : published, link.isSilent());
-            changed = false;
+            publish(current, link.isSilent());
         }
         result.complete(null);
     }
@@ -194,7 +187,7 @@ public final class Mirror<T> extends Recipe<Void> {
             return;
         }
         T child = reply.body() instanceof Response.Data found ? listener.decode(name, found.data()) : null;
-        changed |= !Objects.equals(child, child == null ? children.remove(name) : children.put(name, child));
+        children.put(name, child);
     }
 
     /// After an error the copy begins again. Before the first copy, the caller gets one that is not temporary.
@@ -227,8 +220,9 @@ public final class Mirror<T> extends Recipe<Void> {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // an unchanged list is the same object
     private void publish(List<T> list, boolean stale) {
-        if (stale != publishedStale || !list.equals(published)) {
+        if (stale != publishedStale || list != published) {
             published = list;
             publishedStale = stale;
             listener.onChange(list, stale);

@@ -34,6 +34,8 @@ public final class Registry {
     /// includes instances that are not {@linkplain ServiceInstance#isEnabled enabled}. Needs ZooKeeper 3.6
     /// or later.
     ///
+    /// A view with many instances takes changes in batches, at most 200 ms apart.
+    ///
     /// An outage can end the sessions of all instances. So for one session timeout after a reconnect, the view
     /// shows its last instances as stale instead of none.
     ///

@@ -93,6 +93,11 @@ public final class Mirror<T> extends Recipe<Void> {
         step();
     }
 
+    /// Whether changes are known, and wait for the next round.
+    public boolean awaitsNextRound() {
+        return awaitsNextRound;
+    }
+
     @Override
     String path() {
         return path;

@@ -114,7 +114,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
             laggingBehindZxid = changeZxid;
             laggingSinceNanos = stage.now();
         }
-        if (client.hasCaughtUpWith(path)) {
+        if (client.hasCaughtUpWith(path) && !mirror.awaitsNextRound()) {
             compare();
             comparedZxid = changeZxid;
         } else if (!stale

@@ -16,10 +16,17 @@ final class RequestWriter implements Runnable {
     private final long pingNanos;
     private final JuteWriter out = new JuteWriter(BATCH_BYTES);
 
-    RequestWriter(FramedConnection connection, CallQueue calls, long pingMillis) {
+    RequestWriter(FramedConnection connection, CallQueue calls, int sessionTimeoutMillis) {
         this.connection = connection;
         this.calls = calls;
-        this.pingNanos = CallQueue.nanos(pingMillis);
+        this.pingNanos = CallQueue.nanos(pingMillis(sessionTimeoutMillis));
+    }
+
+    /// Early enough for a reply within the read timeout, and at least every ten seconds, so that firewalls do not
+    /// drop the idle connection.
+    private static long pingMillis(int timeoutMillis) {
+        long half = timeoutMillis / 3L;
+        return Math.max(1, Math.min(10_000, half - Math.min(1000, half / 2)));
     }
 
     @Override

@@ -295,7 +295,7 @@ final class Session {
         Thread writer = Thread.ofPlatform()
                 .daemon()
                 .name("client-writer")
-                .start(new RequestWriter(opened, calls, pingMillis(timeoutMillis)));
+                .start(new RequestWriter(opened, calls, timeoutMillis));
         Thread search = Thread.ofPlatform()
                 .daemon()
                 .name("client-search")
@@ -333,13 +333,6 @@ final class Session {
                 // This thread is never interrupted on purpose, and the writer is about to end.
             }
         }
-    }
-
-    /// Early enough for a reply within the read timeout, and at least every ten seconds, so that firewalls do not
-    /// drop the idle connection.
-    private static long pingMillis(int timeoutMillis) {
-        long half = timeoutMillis / 3L;
-        return Math.max(1, Math.min(10_000, half - Math.min(1000, half / 2)));
     }
 
     private void disconnected(String why) {

@@ -164,17 +164,12 @@ public final class Contender extends Recipe<Boolean> {
         return Requests.create(child(id + mark), owner, link.acl, Requests.EPHEMERAL_SEQUENTIAL);
     }
 
-    /// The server of a new connection may not have applied the create yet.
     private void search() {
-        send(Requests.emptyWrite(lock.path()), barrier -> {
-            if (!barrier.isTemporary()) {
-                send(Requests.getChildren(lock.path()), reply -> {
-                    if (Requests.children(reply) != null) {
-                        uncertain = false;
-                    }
-                    onQueue(reply);
-                });
+        readAfterEarlierWrites(Requests.getChildren(lock.path()), reply -> {
+            if (Requests.children(reply) != null) {
+                uncertain = false;
             }
+            onQueue(reply);
         });
     }
 

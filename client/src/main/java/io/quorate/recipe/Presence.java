@@ -145,17 +145,11 @@ public final class Presence extends Recipe<Void> {
             send(Requests.getDataAndWatch(path), this::onZnode);
             return;
         }
-        // The server of a new connection may not have applied a create yet.
-        send(Requests.emptyWrite(path), barrier -> {
-            if (!barrier.isTemporary()) {
-                send(Requests.exists(path), reply -> {
-                    if (reply.body() instanceof Response.StatOnly(Stat stat)
-                            && sessions.contains(stat.ephemeralOwner())) {
-                        next = Next.DELETE;
-                    } else {
-                        endUnlessTemporary(reply);
-                    }
-                });
+        readAfterEarlierWrites(Requests.exists(path), reply -> {
+            if (reply.body() instanceof Response.StatOnly(Stat stat) && sessions.contains(stat.ephemeralOwner())) {
+                next = Next.DELETE;
+            } else {
+                endUnlessTemporary(reply);
             }
         });
     }

@@ -88,6 +88,16 @@ public abstract class Recipe<T> {
         pauseNanos = Math.max(pauseNanos, nanos);
     }
 
+    /// Reads after a write whose reply was lost: the server of a new connection may not have applied it yet. If the
+    /// barrier fails, nothing is read, and the next step follows.
+    final void readAfterEarlierWrites(Request read, Consumer<Reply> onReply) {
+        send(Requests.emptyWrite(path()), barrier -> {
+            if (!barrier.isTemporary()) {
+                send(read, onReply);
+            }
+        });
+    }
+
     /// The next step follows the last reply.
     final void send(Request request, Consumer<Reply> onReply) {
         inFlight++;

@@ -59,17 +59,13 @@ final class Removal extends Recipe<Void> {
     }
 
     private void search(String id) {
-        send(Requests.emptyWrite(path), barrier -> {
-            if (!barrier.isTemporary()) {
-                send(Requests.getChildren(path), reply -> {
-                    List<String> children = Requests.children(reply);
-                    if (children != null) {
-                        names = QueueNames.withId(children, id);
-                    }
-                    if (!reply.isTemporary()) {
-                        uncertainId = null;
-                    }
-                });
+        readAfterEarlierWrites(Requests.getChildren(path), reply -> {
+            List<String> children = Requests.children(reply);
+            if (children != null) {
+                names = QueueNames.withId(children, id);
+            }
+            if (!reply.isTemporary()) {
+                uncertainId = null;
             }
         });
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// The right to act as the holder of a lock, or as a leader, until it is closed or lost.
 ///
 /// The coordinator renews the lease. If it cannot, the lease ends by this process's monotonic clock, a sixth of the
-/// session timeout before anybody else can have the lock. A lease that has ended stays ended; acquire a new one.
+/// session timeout before another contender can get the lock. An ended lease stays ended; acquire a new one.
 ///
 /// A process can be paused between any check and its next action. So write to znodes through the {@link #guard},
 /// and give other stores the {@link #fencingToken}.
@@ -17,7 +17,7 @@ public final class Lease implements AutoCloseable {
     public enum Loss {
         /// No server has renewed it in time, or this process was paused.
         TIMED_OUT,
-        /// Somebody has deleted its znode. Another contender may already have the lock.
+        /// Its znode was deleted. Another contender may already have the lock.
         ZNODE_DELETED,
         /// Its session has ended. If a server or a test has ended it early, another may already have the lock.
         SESSION_ENDED,

@@ -83,7 +83,7 @@ public final class Lock {
         return new Lease(calls, contender);
     }
 
-    /// Takes the lock if nobody who excludes this contender has it or waits for it.
+    /// Takes the lock, unless a conflicting contender holds it or waits for it.
     ///
     /// @throws RequestException if no server answers within the request timeout
     public Optional<Lease> tryAcquire() throws InterruptedException {
@@ -95,7 +95,7 @@ public final class Lock {
         return Optional.empty();
     }
 
-    /// Who has the lock, for messages: it may have changed when this returns. Empty if it is free; of several
+    /// The name of the holder, for messages: it may already be outdated. Empty if the lock is free; of several
     /// holders, the first.
     public Optional<String> holder() throws InterruptedException {
         HolderQuery query = calls.start(recipes -> recipes.queryHolder(path));

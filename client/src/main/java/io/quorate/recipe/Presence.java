@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps an ephemeral znode in existence, in each new session and after somebody deletes it. The result is there
+/// Keeps an ephemeral znode in existence, in each new session and after it is deleted. The result is there
 /// once it exists.
 ///
 /// At first it replaces a znode of any other session, which is taken for that of the process before a restart.

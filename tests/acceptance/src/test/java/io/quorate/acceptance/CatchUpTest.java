@@ -9,9 +9,13 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,8 +69,14 @@ final class CatchUpTest {
             for (String path : List.of("/a", "/b", "/c")) {
                 client.create(path, new byte[800_000]);
             }
-            // Enough txns to roll the first log file.
             Flood.create(client.zk(), "/before", 500);
+            // The first log file records no previous zxid, so the learner must get beyond it before it stops.
+            Eventually.holds("the peers have begun a second log file", () -> {
+                client.zk().setData("/before", new byte[0], -1);
+                return hasSeveralLogs(others.getFirst()) && hasSeveralLogs(others.getLast());
+            });
+            client.zk().setData("/before", new byte[0], -1);
+            TreeImage _ = Agreement.assertSameTrees(ensemble);
             away.stop();
             Flood.create(client.zk(), "/missed", 1_000);
         }
@@ -81,6 +91,14 @@ final class CatchUpTest {
         assertThat(ways).noneMatch(line -> line.contains("(snap"));
         assertThat(ways.getLast()).contains("diff of the txns after", "in the log files");
         assertThat(Agreement.stopAndAssertSameData(ensemble).znodes()).containsKeys("/missed/999-");
+    }
+
+    private static boolean hasSeveralLogs(Member member) throws IOException {
+        try (Stream<Path> files = Files.list(member.versionTwo())) {
+            return files.filter(file -> file.getFileName().toString().startsWith("log."))
+                            .count()
+                    > 1;
+        }
     }
 
     @Test

@@ -54,6 +54,7 @@ public final class Workloads {
     private static List<Workload> reads() {
         return List.of(
                 new SteadyLoad(GET, standalone(50, 20), and(ALLOCATED, ofApache(1 / 30.0), goals(6, 1 / 8.0))),
+                new SteadyLoad(GET, standalone(30, 10), goals(10, 0.07)),
                 new SteadyLoad(GET, standalone(1000, 4), goals(6, 1 / 8.0)),
                 new SteadyLoad(GET, standalone(10, 1), goals(3.5, 1 / 4.0)),
                 new SteadyLoad(GET, standalone(1, 1), and(P50, ofApache(0.6), goals(1.7, 1 / 3.0))),
@@ -66,10 +67,12 @@ public final class Workloads {
         return List.of(
                 new DiskFlush(),
                 new SteadyLoad(SET, standalone(50, 20), and(ALLOCATED, ofApache(1 / 30.0), goals(5, 1 / 6.0))),
+                new SteadyLoad(SET, standalone(30, 10), goals(7, 0.12)),
                 new SteadyLoad(SET, standalone(10, 1), Map.of()),
-                new SteadyLoad(SET, standalone(1, 1), and(P50, ofFloor(1.2), goals(1.3, 1 / 3.0))),
+                new SteadyLoad(SET, standalone(1, 1), and(P50, ofFloor(1.2), goals(2, 0.3))),
                 new SteadyLoad(setKib(1), standalone(50, 20), goals(5, 1 / 6.0)),
                 new SteadyLoad(setKib(10), standalone(50, 20), goals(5, 1 / 6.0)),
+                new SteadyLoad(setKib(10), standalone(10, 10), goals(3.5, 0.25)),
                 new SteadyLoad(setKib(100), standalone(10, 20), goals(5, 1 / 6.0)),
                 new SteadyLoad(new Creates(), standalone(50, 20), goals(5, 1 / 6.0)),
                 new SteadyLoad(new Creates(), standalone(10, 1), Map.of()),
@@ -94,14 +97,19 @@ public final class Workloads {
     private static List<Workload> ensemble() {
         return List.of(
                 new SteadyLoad(GET, spread(30, 20), goals(5, 1 / 5.0)),
+                new SteadyLoad(GET, spread(30, 10), goals(5, 1 / 5.0)),
                 new SteadyLoad(SET, atLeader(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(SET, spread(30, 20), goals(5, 1 / 5.0)),
-                new SteadyLoad(SET, atLeader(1, 1), and(P50, ofApache(0.6), goals(1.7, 1 / 4.0))),
+                new SteadyLoad(SET, spread(30, 10), goals(6, 0.14)),
+                new SteadyLoad(SET, atLeader(1, 1), and(P50, ofApache(0.6), goals(2, 0.3))),
                 new SteadyLoad(setKib(1), atLeader(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(setKib(10), atLeader(30, 20), goals(5, 1 / 5.0)),
+                new SteadyLoad(setKib(10), spread(10, 10), goals(3.5, 0.25)),
                 new SteadyLoad(setKib(100), atLeader(10, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(new Creates(), atLeader(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(new Creates(), spread(30, 20), goals(5, 1 / 5.0)),
+                new SteadyLoad(new Creates(), spread(30, 10), goals(6, 0.14)),
+                new SteadyLoad(mixed(10), spread(30, 10), goals(5, 1 / 5.0)),
                 new SteadyLoad(mixed(10), spread(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(mixed(2), spread(30, 20), goals(5, 1 / 5.0)),
                 new FixedRateLoad(SET, atLeader(30, 20)),

@@ -1,5 +1,6 @@
 package io.quorate.benchmark;
 
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Quantity;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,13 +29,16 @@ final class BarChart {
     private record Bars(String text, Summary.Row row) {}
 
     /// @return an empty string if none of its workloads was measured
-    static String svg(Overview overview) {
+    static String svg(Summary summary) {
         var bars = new ArrayList<Bars>();
-        for (Overview.Line line : Overview.SMALL_VALUES) {
-            Optional<Summary.Row> row = overview.find(line, Quantity.OPERATIONS);
+        for (Overview.Line line : Overview.PIPELINED) {
+            Optional<Summary.Row> row = summary.find(line.workload(), Quantity.OPERATIONS);
             row.ifPresent(found -> bars.add(new Bars(line.text(), found)));
         }
-        return bars.isEmpty() ? "" : new BarChart(overview.candidates()).draw(bars);
+        List<String> candidates = summary.candidates().stream()
+                .filter(name -> !name.equals(ServerUnderTest.Floor.NAME))
+                .toList();
+        return bars.isEmpty() ? "" : new BarChart(candidates).draw(bars);
     }
 
     private String draw(List<Bars> bars) {

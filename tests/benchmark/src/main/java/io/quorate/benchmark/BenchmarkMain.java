@@ -11,13 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,8 @@ import picocli.CommandLine.Option;
         })
 public final class BenchmarkMain implements Callable<Integer> {
     private static final int MIN_PORTS = 100;
+    private static final int ROUNDS = 5;
+    private static final Duration WARM_UP = Duration.ofSeconds(8);
 
     @Option(
             names = "--only",
@@ -48,6 +53,12 @@ public final class BenchmarkMain implements Callable<Integer> {
             split = ",",
             description = "Runs only the workloads with these names or name prefixes (see --list).")
     private List<String> only = List.of();
+
+    @Option(
+            names = "--all",
+            description = "Runs all workloads, which takes several hours. Without --all and --only, the default run"
+                    + " measures the figures of docs/performance.md in about 35 minutes.")
+    private boolean all;
 
     @Option(names = "--list", description = "Lists the workloads and exits.")
     private boolean list;
@@ -57,8 +68,8 @@ public final class BenchmarkMain implements Callable<Integer> {
             names = "--against",
             paramLabel = "SERVER",
             split = ",",
-            description = "The servers to compare with: apache, floor (a minimal server that only replies), etcd (only"
-                    + " for the failover-* workloads), or a directory with another checkout or an unpacked distribution"
+            description = "The servers to compare with: apache, floor (a minimal server that only replies), etcd (for"
+                    + " the workloads that it can run), or a directory with another checkout or an unpacked distribution"
                     + " of Quorate (default: apache,floor,etcd).")
     private List<String> against = List.of("apache", "floor", "etcd");
 
@@ -79,16 +90,20 @@ public final class BenchmarkMain implements Callable<Integer> {
     private boolean costs;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Seconds per measurement, 1 to 60 (default: 2).")
-    private int seconds = 2;
+    private @Nullable Integer seconds;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Measurements per workload, 1 to 50 (default: 5).")
-    private int rounds = 5;
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Measurements per workload, 1 to 50 (default: 5; in the default run, 3 or 5).")
+    private @Nullable Integer rounds;
 
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "Seconds of warm-up before each workload, 1 to 60 (default: 8).")
-    private int warmUpSeconds = 8;
+            description =
+                    "Seconds of warm-up before each workload, 1 to 60 (default: 8; in the default run, by workload).")
+    private @Nullable Integer warmUpSeconds;
 
     @Option(names = "--threads", paramLabel = "N", description = "Load generator threads, 1 to 64 (default: 1).")
     private int threads = 1;
@@ -165,9 +180,8 @@ public final class BenchmarkMain implements Callable<Integer> {
                 return writePagesFromFiles(other);
             }
             checkPorts();
-            return run(workloads, timing(), etcd(workloads), other)
-                    ? CommandLine.ExitCode.OK
-                    : CommandLine.ExitCode.SOFTWARE;
+            List<Step> steps = steps(workloads);
+            return run(steps, etcd(steps), other) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
         } catch (InvalidOption e) {
             System.err.println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
@@ -175,16 +189,19 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
 
     private List<Workload> workloads() throws InvalidOption {
-        List<Workload> all = Workloads.all();
+        List<Workload> known = Workloads.all();
         if (only.isEmpty()) {
-            return all;
+            return known;
+        }
+        if (all) {
+            throw new InvalidOption("--all contradicts --only; use one of them.");
         }
         var chosen = new LinkedHashSet<Workload>();
         for (String name : only) {
-            List<Workload> named = all.stream()
+            List<Workload> named = known.stream()
                     .filter(workload -> workload.name().equals(name))
                     .toList();
-            List<Workload> prefixed = all.stream()
+            List<Workload> prefixed = known.stream()
                     .filter(workload -> workload.name().startsWith(name))
                     .toList();
             if (named.isEmpty() && prefixed.isEmpty()) {
@@ -193,15 +210,50 @@ public final class BenchmarkMain implements Callable<Integer> {
             chosen.addAll(named.isEmpty() ? prefixed : named);
         }
         // Keeps the order of the full list, in which workloads that share servers are adjacent.
-        return all.stream().filter(chosen::contains).toList();
+        return known.stream().filter(chosen::contains).toList();
     }
 
-    private Run.Timing timing() throws InvalidOption {
+    private boolean isDefaultRun() {
+        return !all && only.isEmpty();
+    }
+
+    /// `--rounds`, `--seconds` and `--warmup` also replace the values of the default run.
+    private List<Step> steps(List<Workload> chosen) throws InvalidOption {
         checkRange("--seconds", seconds, 1, 60);
         checkRange("--rounds", rounds, 1, 50);
         checkRange("--warmup", warmUpSeconds, 1, 60);
         checkRange("--threads", threads, 1, 64);
-        return new Run.Timing(rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
+        if (isDefaultRun()) {
+            return DefaultRun.steps().stream()
+                    .map(step ->
+                            step(step.workload(), Objects.requireNonNullElse(rounds, step.rounds()), step.warmUp()))
+                    .toList();
+        }
+        int wanted = Objects.requireNonNullElse(rounds, ROUNDS);
+        return chosen.stream()
+                .map(workload -> step(workload, Math.min(wanted, workload.maxRounds()), WARM_UP))
+                .toList();
+    }
+
+    private Step step(Workload workload, int times, Duration warmUp) {
+        return new Step(
+                workload,
+                times,
+                seconds == null ? DefaultRun.MEASURED : Duration.ofSeconds(seconds),
+                warmUpSeconds == null ? warmUp : Duration.ofSeconds(warmUpSeconds));
+    }
+
+    /// The number and length of the measurements, as options.
+    private String pace() {
+        if (isDefaultRun()) {
+            return "the default run's steps"
+                    + (rounds == null ? "" : " --rounds " + rounds)
+                    + (seconds == null ? "" : " --seconds " + seconds)
+                    + (warmUpSeconds == null ? "" : " --warmup " + warmUpSeconds);
+        }
+        return "--rounds " + Objects.requireNonNullElse(rounds, ROUNDS)
+                + " --seconds " + (seconds == null ? DefaultRun.MEASURED.toSeconds() : seconds)
+                + " --warmup " + (warmUpSeconds == null ? WARM_UP.toSeconds() : warmUpSeconds);
     }
 
     private static final class InvalidOption extends Exception {
@@ -212,8 +264,8 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
     }
 
-    private static void checkRange(String option, int value, int min, int max) throws InvalidOption {
-        if (value < min || value > max) {
+    private static void checkRange(String option, @Nullable Integer value, int min, int max) throws InvalidOption {
+        if (value != null && (value < min || value > max)) {
             throw new InvalidOption(option + " is " + value + "; expected " + min + " to " + max + ".");
         }
     }
@@ -231,7 +283,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
 
     /// Empty if etcd is not wanted or not installed.
-    private Optional<ServerUnderTest.Etcd> etcd(List<Workload> workloads) throws InvalidOption {
+    private Optional<ServerUnderTest.Etcd> etcd(List<Step> steps) throws InvalidOption {
         if (etcdProgram != null && !(Files.isRegularFile(etcdProgram) && Files.isExecutable(etcdProgram))) {
             throw new InvalidOption(
                     "--etcd: " + etcdProgram + " is not a program; expected a file such as /usr/bin/etcd.");
@@ -239,7 +291,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         // etcd has none of the settings of a variant.
         if (!against.contains(ServerUnderTest.Etcd.NAME)
                 || !variants.isEmpty()
-                || workloads.stream().noneMatch(Workload::supportsEtcd)) {
+                || steps.stream().map(Step::workload).noneMatch(Workload::supportsEtcd)) {
             return Optional.empty();
         }
         Optional<ServerUnderTest.Etcd> found = etcdProgram == null
@@ -278,32 +330,56 @@ public final class BenchmarkMain implements Callable<Integer> {
         return page == null ? results.resolve("page") : page;
     }
 
-    private boolean run(
-            List<Workload> workloads, Run.Timing timing, Optional<ServerUnderTest.Etcd> etcd, @Nullable RunResult other)
+    private boolean run(List<Step> steps, Optional<ServerUnderTest.Etcd> etcd, @Nullable RunResult other)
             throws IOException {
         Path directory = data.toAbsolutePath()
                 .resolve("benchmark-" + ProcessHandle.current().pid());
         try (var processes = new ServerProcesses(directory, ports.getFirst(), ports.getLast())) {
             // Ctrl-C exits without closing the resources of this block.
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(processes::close));
-            RunConditions conditions = RunConditions.now(directory, ServerUnderTest.userOptions(), timing.options());
-            Instant started = Instant.now();
+            RunConditions conditions = RunConditions.now(directory, ServerUnderTest.userOptions(), pace());
+            String started = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
             List<Deployment> deployments = Stream.concat(plain(processes).stream(), etcd.stream())
                     .flatMap(candidate -> Stream.concat(
                             Stream.of(candidate),
                             variants.stream().flatMap(variant -> Variants.of(candidate, variant).stream())))
                     .map(candidate -> new Deployment(candidate, processes, threads))
                     .toList();
-            var run = new Run(deployments, timing, System.err);
-            List<Sample> samples = run.compare(workloads);
+            var run = new Run(deployments, System.err);
+            Supplier<RunResult> result = () -> {
+                Map<String, String> versions = versions(deployments);
+                Summary summary = Summary.of(List.copyOf(versions.keySet()), run.samples());
+                return new RunResult(started, conditions.withVersions(versions), summary, run.reports());
+            };
+            for (Step step : steps) {
+                run.measure(step);
+                if (processes.closed()) {
+                    // Ctrl-C has killed the servers. The file keeps the steps before this one.
+                    return false;
+                }
+                saveSoFar(result.get(), run.samples());
+            }
             // Removes the servers' data first: it may have filled the disk that the results go to.
             deployments.forEach(Deployment::discard);
-            boolean ok = !samples.isEmpty()
-                    && report(started, conditions.withVersions(versions(deployments)), samples, other);
-            if (!run.failed().isEmpty()) {
-                System.out.println("FAILED and omitted from the results: " + String.join(", ", run.failed()));
+            boolean ok = !run.samples().isEmpty() && report(result.get(), run.samples(), other);
+            List<String> failed = run.reports().stream()
+                    .filter(step -> !step.failed().isEmpty())
+                    .map(StepReport::workload)
+                    .toList();
+            if (!failed.isEmpty()) {
+                System.out.println("FAILED and omitted from the results: " + String.join(", ", failed));
             }
-            return ok && run.failed().isEmpty();
+            return ok && failed.isEmpty();
+        }
+    }
+
+    private void saveSoFar(RunResult result, List<Sample> samples) {
+        try {
+            if (!samples.isEmpty()) {
+                ResultFile.write(results, result, samples);
+            }
+        } catch (IOException e) {
+            System.err.println("Cannot write the results so far to " + results + "; the run goes on: " + e);
         }
     }
 
@@ -336,17 +412,16 @@ public final class BenchmarkMain implements Callable<Integer> {
         return plain;
     }
 
-    private boolean report(Instant started, RunConditions conditions, List<Sample> samples, @Nullable RunResult other)
-            throws IOException {
-        Summary summary = Summary.of(List.copyOf(conditions.versions().keySet()), samples);
-        Path file = ResultFile.write(results, started, conditions, samples, summary);
+    private boolean report(RunResult result, List<Sample> samples, @Nullable RunResult other) throws IOException {
+        Summary summary = result.summary();
+        Path file = ResultFile.write(results, result, samples);
         String tables =
                 variants.isEmpty() ? summary.text() : new CostPage(samples, summary.candidates(), variants).tables();
         Path written = variants.isEmpty()
-                ? Page.write(pages(), List.of(new RunResult(started.toString(), conditions, summary)), other)
-                : CostPage.write(pages(), conditions, tables);
+                ? Page.write(pages(), List.of(result), other)
+                : CostPage.write(pages(), result.conditions(), tables);
         System.out.println();
-        System.out.print(conditions.text());
+        System.out.print(result.text());
         System.out.println();
         System.out.print(tables);
         System.out.println();

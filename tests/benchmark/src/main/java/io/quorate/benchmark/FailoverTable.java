@@ -7,7 +7,6 @@ import io.quorate.benchmark.workload.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// The section of `performance.md` on changes of leader, with one row for each fault and server.
@@ -25,7 +24,7 @@ final class FailoverTable {
         var measured = new ArrayList<String>();
         for (LeaderFault workload : LeaderFault.all()) {
             List<Summary.Row> rows = COLUMNS.stream()
-                    .flatMap(quantity -> find(summary, workload, quantity).stream())
+                    .flatMap(quantity -> summary.find(workload.name(), quantity).stream())
                     .toList();
             if (rows.size() == COLUMNS.size()) {
                 measured.add(workload.name());
@@ -44,17 +43,12 @@ final class FailoverTable {
 
                 Three servers with default settings. %d clients at the two followers have %d writes in flight each, and repeat a write
                 until it succeeds. Figures are medians of the rounds, with the worst round in brackets.%s
+                All servers and the clients share the processors, and each round begins seconds after a server has restarted.
                 See [the method](benchmark.md#a-change-of-leader).
 
                 | the leader | server | clients cut off | writes failed | longest write, ms | goal |
                 | --- | --- | ---: | ---: | ---: | --- |
                 %s%s""".formatted(LeaderFault.CLIENTS, LeaderFault.IN_FLIGHT, etcd, lines, origin.apply(measured));
-    }
-
-    private static Optional<Summary.Row> find(Summary summary, LeaderFault workload, Quantity quantity) {
-        return summary.rows().stream()
-                .filter(row -> row.workload().equals(workload) && row.quantity() == quantity)
-                .findFirst();
     }
 
     /// The first line names the fault, and has the goals, which are those of the first server.

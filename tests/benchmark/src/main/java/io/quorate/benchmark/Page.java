@@ -1,12 +1,10 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +31,8 @@ final class Page {
     static Path write(Path directory, List<RunResult> runs, @Nullable RunResult earlier) throws IOException {
         var page = new Page(runs, earlier);
         Path pictures = Files.createDirectories(directory.resolve("pictures"));
-        var overview = new Overview(page.summary, page::origin);
-        String picture = BarChart.svg(overview);
+        var overview = new Overview(page.summary, runs.getLast().conditions(), page::origin);
+        String picture = BarChart.svg(page.summary);
         if (!picture.isEmpty()) {
             Files.writeString(pictures.resolve(PICTURE), picture);
         }
@@ -46,27 +44,33 @@ final class Page {
         return """
                 # Performance
 
-                %s%s did the same work in turns, on one machine that also ran the clients. Figures are medians of the
-                rounds; ratios have the smallest and the largest round in brackets. In a checkout, `tests/benchmark/results.md` has all figures.
+                %sAll servers did the same work in turns, on one machine that also ran the clients. Figures are medians of the
+                rounds. A ratio is the first server's figure divided by the other's, with the smallest and the largest round in brackets.
                 %s%s
                 ## Conditions, and how to repeat it
-
                 %s
-                In a checkout, `./quorate bench` measures everything in several hours, and writes this page and `performance-all.md`;
-                `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
+                In a checkout, `./quorate bench` writes this page in about 35 minutes, and `performance-all.md` with further figures
+                (`tests/benchmark/results.md`). Compare figures only within a run. [What is measured, and how](benchmark.md).
                 """.formatted(
                         overview.headline(),
-                        overview.candidates().stream().map(Summary::displayName).collect(Collectors.joining(" and ")),
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
-                        overview.tables(),
+                        overview.sections(),
                         conditions());
     }
 
     private String conditions() {
-        return runs.size() == 1 ? "```\n" + runs.getFirst().conditions().text() + "```\n" : """
-                The page joins %d runs, each with its conditions in that file. Compare figures only within a run:
-                runs may be from [different machines](benchmark.md#limits).
-                """.formatted(runs.size());
+        var text = new StringBuilder();
+        for (int i = 0; i < runs.size(); i++) {
+            RunResult run = runs.get(i);
+            text.append("\n```\nrun ")
+                    .append(runs.size() == 1 ? "" : (i + 1) + " ")
+                    .append("of ")
+                    .append(run.started());
+            // Later runs add or replace workloads, so only they list theirs.
+            text.append(i == 0 ? "" : ": " + String.join(", ", run.workloads())).append('\n');
+            text.append(run.text()).append("```\n");
+        }
+        return text.toString();
     }
 
     /// Names the runs that measured these workloads. Empty if there is only one run.
@@ -78,26 +82,15 @@ final class Page {
                 .map(this::lastRunOf)
                 .distinct()
                 .sorted()
-                .map(index -> "run " + (index + 1) + versionsOf(runs.get(index)))
+                .map(index -> "run " + (index + 1))
                 .collect(Collectors.joining(", ", "\nFrom ", ".\n"));
     }
 
     private int lastRunOf(String workload) {
         return IntStream.range(0, runs.size())
-                .filter(index -> workloads(runs.get(index)).contains(workload))
+                .filter(index -> runs.get(index).workloads().contains(workload))
                 .max()
                 .orElseThrow();
-    }
-
-    private static String versionsOf(RunResult run) {
-        var versions = new StringJoiner(", ", " (", ")").setEmptyValue("");
-        for (String other : List.of(ServerUnderTest.Apache.NAME, ServerUnderTest.Etcd.NAME)) {
-            String version = run.conditions().versions().getOrDefault(other, "");
-            if (!version.isEmpty()) {
-                versions.add(Summary.displayName(other) + " " + version.split("-", 2)[0]);
-            }
-        }
-        return versions.toString();
     }
 
     private String all() {
@@ -109,76 +102,23 @@ final class Page {
 
                 `set`, `get` and `create` work with 100 bytes of data unless the name has a size; `children` lists 1,000 names; `multi`
                 is ten `setData`; `ephemeral` creates and deletes; `lock` is the lock recipe with five clients for each lock. The floor is
-                a minimal server that only replies. A goal is a ratio or an absolute figure that the project aims at.
-                """);
-        for (int i = 0; i < runs.size(); i++) {
-            RunResult run = runs.get(i);
-            text.append("\n```\nrun ").append(i + 1).append(" of ").append(run.started());
-            // Later runs add or replace workloads, so only they list theirs.
-            text.append(i == 0 ? "" : ": " + String.join(", ", workloads(run))).append('\n');
-            text.append(run.conditions().text()).append("```\n");
-        }
+                a minimal server that only replies. A goal is a ratio to ZooKeeper, or an absolute limit, that the project aims at.
+                """).append(conditions());
         for (Quantity quantity : Quantity.values()) {
-            List<Summary.Row> rows = summary.rows().stream()
+            var table = new Table(summary.candidates(), earlier);
+            summary.rows().stream()
                     .filter(row -> row.quantity() == quantity && (quantity.isCount() || hasNonZeroValue(row)))
-                    .toList();
-            if (!rows.isEmpty()) {
-                text.append("\n## ").append(quantity.heading()).append("\n\n").append(table(rows));
+                    .forEach(row -> table.add(row.workload().description(), row));
+            if (!table.isEmpty()) {
+                text.append("\n## ").append(quantity.heading()).append("\n\n").append(table.text("work"));
             }
         }
         return text.toString();
-    }
-
-    private static List<String> workloads(RunResult run) {
-        return run.summary().rows().stream()
-                .map(row -> row.workload().name())
-                .distinct()
-                .toList();
     }
 
     /// Rows of zeros, such as the flushes of reads, are omitted.
     private static boolean hasNonZeroValue(Summary.Row row) {
         return row.cells().values().stream()
                 .anyMatch(cell -> !Summary.number(cell.value().median()).equals(Summary.number(0)));
-    }
-
-    private String table(List<Summary.Row> rows) {
-        // Only a few workloads run on etcd.
-        List<String> candidates = summary.candidates().stream()
-                .filter(candidate -> !candidate.equals(ServerUnderTest.Etcd.NAME)
-                        || rows.stream().anyMatch(row -> row.cells().containsKey(candidate)))
-                .toList();
-        List<String> compared = candidates.stream()
-                .skip(1)
-                .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
-                .toList();
-        var table = new StringBuilder("| work |");
-        candidates.forEach(candidate -> cell(table, Summary.displayName(candidate)));
-        for (String other : compared) {
-            cell(table, "to " + Summary.displayName(other));
-            table.append(earlier == null ? "" : " earlier |");
-        }
-        table.append(" goal |\n| --- |").append(" ---: |".repeat(candidates.size()));
-        table.append(" --- |".repeat(compared.size() * (earlier == null ? 1 : 2) + 1))
-                .append('\n');
-        for (Summary.Row row : rows) {
-            table.append("| ").append(row.workload().description()).append(" |");
-            for (String candidate : candidates) {
-                cell(table, row.medianText(candidate));
-            }
-            for (String other : compared) {
-                cell(table, row.ratioText(other));
-                if (earlier != null) {
-                    cell(table, earlier.ratio(row, other));
-                }
-            }
-            cell(table, row.goalText());
-            table.append('\n');
-        }
-        return table.toString();
-    }
-
-    private static void cell(StringBuilder table, String text) {
-        table.append(' ').append(text).append(text.isEmpty() ? "|" : " |");
     }
 }

@@ -10,10 +10,10 @@ import io.quorate.benchmark.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,16 +34,20 @@ final class ResultFile {
 
     private ResultFile() {}
 
+    /// Replaces the file atomically, so that a run can write it after each step and be interrupted at any time.
+    ///
     /// @return the file that was written
-    static Path write(Path directory, Instant started, RunConditions conditions, List<Sample> samples, Summary summary)
-            throws IOException {
+    static Path write(Path directory, RunResult run, List<Sample> samples) throws IOException {
         var json = new LinkedHashMap<String, Object>();
-        json.put("started", started.truncatedTo(ChronoUnit.SECONDS).toString());
-        json.put("circumstances", conditions);
+        json.put("started", run.started());
+        json.put("circumstances", run.conditions());
+        json.put("steps", run.steps());
         json.put("samples", samples.stream().map(ResultFile::sample).toList());
-        json.put("summary", summary.rows().stream().map(ResultFile::row).toList());
-        Path file = Files.createDirectories(directory).resolve(NAME.format(started) + ".json");
-        return Files.write(file, JSON.writeValueAsBytes(json));
+        json.put("summary", run.summary().rows().stream().map(ResultFile::row).toList());
+        String name = NAME.format(Instant.parse(run.started())) + ".json";
+        Path written = Files.createDirectories(directory).resolve(name + ".tmp");
+        Files.write(written, JSON.writeValueAsBytes(json));
+        return Files.move(written, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /// Reads a run, and skips the workloads and quantities that this version does not know.
@@ -76,7 +80,12 @@ final class ResultFile {
             throw new IOException(file + " is not a result file of the benchmark");
         }
         var summary = new Summary(List.copyOf(candidates), rows);
-        return new RunResult(json.path("started").asText(), RunConditions.of(json.path("circumstances")), summary);
+        var steps = new ArrayList<StepReport>();
+        for (JsonNode step : json.path("steps")) {
+            steps.add(JSON.treeToValue(step, StepReport.class));
+        }
+        return new RunResult(
+                json.path("started").asText(), RunConditions.of(json.path("circumstances")), summary, steps);
     }
 
     private static Map<String, Summary.Cell> cells(JsonNode row) {

@@ -16,85 +16,105 @@ import java.util.List;
 /// Measures the servers in turns, while the others are idle. The order rotates each round, so that no server always
 /// finds the disk and the CPU as the same predecessor left them.
 final class Run {
+    /// The floor is a few loops, which the JVM compiles at once.
+    private static final Duration MAX_FLOOR_WARM_UP = Duration.ofSeconds(2);
+
     private final List<Deployment> deployments;
-    private final Timing timing;
     private final PrintStream progress;
     private final List<Sample> samples = new ArrayList<>();
-    private final List<String> failed = new ArrayList<>();
+    private final List<StepReport> reports = new ArrayList<>();
 
-    /// @param rounds how often each server runs each workload
-    /// @param measured how long one measurement sends requests
-    /// @param warmUp how long requests are sent before the first round, without being measured
-    record Timing(int rounds, Duration measured, Duration warmUp) {
-        /// As command-line options.
-        String options() {
-            return "--rounds " + rounds + " --seconds " + measured.toSeconds() + " --warmup " + warmUp.toSeconds();
-        }
-    }
-
-    Run(List<Deployment> deployments, Timing timing, PrintStream progress) {
+    /// @param deployments the first is compared with the others
+    Run(List<Deployment> deployments, PrintStream progress) {
         this.deployments = List.copyOf(deployments);
-        this.timing = timing;
         this.progress = progress;
     }
 
-    /// A failed workload is omitted and the run continues, because a full run takes hours.
-    List<Sample> compare(List<Workload> workloads) {
-        for (Workload workload : workloads) {
-            progress.println(workload.name() + ": " + workload.description());
-            try {
-                takeTurns(workload);
-            } catch (IOException e) {
-                progress.println("  failed: " + e.getMessage());
-                failed.add(workload.name());
-                samples.removeIf(sample -> sample.workload().equals(workload));
-                deployments.forEach(Deployment::discard);
+    List<Sample> samples() {
+        return List.copyOf(samples);
+    }
+
+    List<StepReport> reports() {
+        return List.copyOf(reports);
+    }
+
+    /// A server that fails is left out of this step, and the others go on. If the first server fails, there is nothing
+    /// to compare, and the whole step is left out.
+    void measure(Step step) {
+        Workload workload = step.workload();
+        progress.println(workload.name() + ": " + workload.description());
+        long begin = System.nanoTime();
+        var measured = new ArrayList<Sample>();
+        var failed = new ArrayList<String>();
+        List<Deployment> turns = participants(workload);
+        for (int round = 0; round <= step.rounds(); round++) {
+            for (Deployment deployment : List.copyOf(turns)) {
+                if (turns.contains(deployment) && !runRound(deployment, step, round, measured)) {
+                    failed.add(deployment.candidate().name());
+                    for (Deployment left :
+                            deployment.equals(deployments.getFirst()) ? deployments : List.of(deployment)) {
+                        left.discard();
+                        turns.remove(left);
+                        measured.removeIf(sample ->
+                                sample.candidate().equals(left.candidate().name()));
+                    }
+                }
             }
+            Collections.rotate(turns, 1);
         }
-        return samples;
+        turns.forEach(workload::finish);
+        samples.addAll(measured);
+        List<String> wrong = measured.stream()
+                .filter(sample -> !sample.outcome().errors().isEmpty())
+                .map(Sample::candidate)
+                .distinct()
+                .toList();
+        long elapsed = Math.round((System.nanoTime() - begin) / 1e9);
+        reports.add(new StepReport(workload.name(), step.rounds(), step.warmUp().toSeconds(), elapsed, failed, wrong));
+        long total = reports.stream().mapToLong(StepReport::elapsedSeconds).sum();
+        progress.printf("  took %d s; %d min %d s so far%n", elapsed, total / 60, total % 60);
     }
 
-    /// The names of the workloads that failed.
-    List<String> failed() {
-        return failed;
-    }
-
-    private void takeTurns(Workload workload) throws IOException {
-        var turns = new ArrayList<Deployment>();
+    private List<Deployment> participants(Workload workload) {
+        var participants = new ArrayList<Deployment>();
         for (Deployment deployment : deployments) {
             boolean isEtcd = deployment.candidate() instanceof ServerUnderTest.Etcd;
             if (isEtcd ? workload.supportsEtcd() : workload.supports(deployment.candidate())) {
-                turns.add(deployment);
+                participants.add(deployment);
             } else if (isEtcd) {
                 // Otherwise it would run beside all later workloads.
                 deployment.discard();
             }
         }
-        for (int round = 0; round <= Math.min(timing.rounds(), workload.maxRounds()); round++) {
-            for (Deployment deployment : turns) {
-                runRound(deployment, workload, round);
-            }
-            Collections.rotate(turns, 1);
-        }
-        turns.forEach(workload::finish);
+        return participants;
     }
 
-    private void runRound(Deployment deployment, Workload workload, int round) throws IOException {
+    /// Round 0 is the warm-up. Returns false if the servers failed.
+    private boolean runRound(Deployment deployment, Step step, int round, List<Sample> measured) {
         try {
             if (round == 0) {
-                workload.warmUp(deployment, timing.warmUp());
+                boolean isFloor = deployment.candidate() instanceof ServerUnderTest.Floor;
+                Duration warmUp = isFloor ? Collections.min(List.of(step.warmUp(), MAX_FLOOR_WARM_UP)) : step.warmUp();
+                step.workload().warmUp(deployment, warmUp);
             } else {
-                Outcome outcome = workload.measure(deployment, timing.measured());
-                samples.add(new Sample(deployment.candidate().name(), workload, round, outcome));
+                Outcome outcome = step.workload().measure(deployment, step.measured());
+                measured.add(new Sample(deployment.candidate().name(), step.workload(), round, outcome));
                 printProgress(deployment, round, outcome);
             }
             deployment.awaitIdle();
+            return true;
         } catch (IOException e) {
             // If servers do not serve, the ensemble puts their logs into its own message.
             if (!(e instanceof EnsembleFailure)) {
                 progress.println(deployment.logs());
             }
-            throw e;
+            progress.println("  failed: " + e.getMessage());
+            return false;
+        } catch (RuntimeException | AssertionError e) {
+            // Not even a fault of the benchmark itself may cost the rest of a long run.
+            progress.print("  failed: ");
+            e.printStackTrace(progress);
+            return false;
         }
     }
 

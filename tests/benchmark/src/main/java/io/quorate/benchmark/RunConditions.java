@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// The machine and the options of a run. The names of the components are field names in result files.
 ///
+/// @param hardware the model of the processor and the size of the memory; empty if unknown
 /// @param loadBefore the number of busy processors in the second before the run; negative if unknown
 /// @param fileSystem the file system of the servers' data, which determines the cost of a flush
 /// @param pace the options for the number and length of measurements; empty if unknown
@@ -22,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 record RunConditions(
         String system,
         int processors,
+        String hardware,
         double loadBefore,
         String java,
         String fileSystem,
@@ -39,6 +41,7 @@ record RunConditions(
         return new RunConditions(
                 system.getName() + " " + system.getVersion() + " " + system.getArch(),
                 system.getAvailableProcessors(),
+                processorModel() + Math.round(system.getTotalMemorySize() / 1e9) + " GB of memory",
                 system.getCpuLoad() * system.getAvailableProcessors(),
                 System.getProperty("java.vm.name") + " " + Runtime.version(),
                 Files.getFileStore(data).type(),
@@ -47,8 +50,19 @@ record RunConditions(
                 Map.of());
     }
 
+    /// With a comma after it. Empty unless Linux names the model.
+    private static String processorModel() throws IOException {
+        Path file = Path.of("/proc/cpuinfo");
+        return (Files.isReadable(file) ? Files.readAllLines(file) : List.<String>of())
+                .stream()
+                        .filter(line -> line.startsWith("model name"))
+                        .map(line -> line.substring(line.indexOf(':') + 1).strip() + ", ")
+                        .findFirst()
+                        .orElse("");
+    }
+
     RunConditions withVersions(Map<String, String> found) {
-        return new RunConditions(system, processors, loadBefore, java, fileSystem, jvmOptions, pace, found);
+        return new RunConditions(system, processors, hardware, loadBefore, java, fileSystem, jvmOptions, pace, found);
     }
 
     boolean noisy() {
@@ -69,6 +83,7 @@ record RunConditions(
                 .append(" processors, ")
                 .append(java)
                 .append('\n');
+        text.append(hardware.isEmpty() ? "" : hardware + "\n");
         text.append("data on ").append(fileSystem).append("; JVM options besides those of the start scripts: ");
         text.append(jvmOptions.isEmpty() ? "none" : String.join(" ", jvmOptions))
                 .append('\n');
@@ -95,6 +110,7 @@ record RunConditions(
         return new RunConditions(
                 json.path("system").asText(),
                 json.path("processors").asInt(),
+                json.path("hardware").asText(),
                 json.path("loadBefore").asDouble(),
                 json.path("java").asText(),
                 json.path("fileSystem").asText(),

@@ -125,6 +125,14 @@ record Summary(List<String> candidates, List<Row> rows) {
                 .toList();
     }
 
+    /// Empty if it was not measured.
+    Optional<Row> find(String workload, Quantity quantity) {
+        return rows.stream()
+                .filter(row ->
+                        row.quantity() == quantity && row.workload().name().equals(workload))
+                .findFirst();
+    }
+
     /// A fixed-width table of medians. Ratios also show their minimum and maximum.
     String text() {
         var text = new StringBuilder(String.format("%-18s", ""));

@@ -12,13 +12,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PageTest {
+    private static final List<String> SERVERS = List.of("Quorate", "Apache", "floor", "etcd");
+
     private static Sample sample(String candidate, Workload workload, double operations) {
         return new Sample(
                 candidate,
@@ -28,67 +35,137 @@ final class PageTest {
     }
 
     private static RunResult run(Summary summary) {
-        return new RunResult("today", new RunConditions("any", 2, 0, "any", "ext4", List.of(), "", Map.of()), summary);
+        var conditions = new RunConditions(
+                "a machine",
+                2,
+                "a CPU",
+                0,
+                "any",
+                "ext4",
+                List.of("-Xint"),
+                "--rounds 3",
+                Map.of("Apache", "3.10.0-9d27, built"));
+        return new RunResult(Instant.EPOCH.toString(), conditions, summary, List.of());
     }
 
-    private static Workload workload(String name) {
-        return Workloads.all().stream()
-                .filter(workload -> workload.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+    /// The figures of Quorate, ZooKeeper, the floor and etcd, as many as are given.
+    private static List<Sample> samples(String workload, Quantity quantity, double... figures) {
+        return IntStream.range(0, figures.length)
+                .mapToObj(i -> new Sample(
+                        SERVERS.get(i),
+                        Workloads.named(workload),
+                        1,
+                        new Outcome(Map.of(quantity, figures[i]), Map.of())))
+                .toList();
+    }
+
+    /// Throughput and CPU time in one sample.
+    private static List<Sample> busy(String name, double... operations) {
+        Workload workload = Workloads.named(name);
+        return IntStream.range(0, operations.length)
+                .mapToObj(i -> {
+                    var figures = Map.of(
+                            Quantity.OPERATIONS,
+                            operations[i],
+                            Quantity.SERVER_CPU,
+                            600 / operations[i],
+                            Quantity.FLUSHES,
+                            0.0);
+                    return new Sample(SERVERS.get(i), workload, 1, new Outcome(figures, Map.of()));
+                })
+                .toList();
+    }
+
+    private static Path page(Path directory, List<Sample> samples) throws IOException {
+        return Page.write(directory, List.of(run(Summary.of(SERVERS, samples))), null);
     }
 
     @Test
-    void theMainPageHasTheMainFiguresAndTheOtherHasAll(@TempDir Path directory) throws Exception {
+    void theMainPageOpensWithThreeServersAndTheOtherHasAllFigures(@TempDir Path directory) throws Exception {
         var samples = new ArrayList<Sample>();
-        for (String name : List.of("get-50x20", "set-50x20", "get-10")) {
-            samples.add(sample("Quorate", workload(name), 300));
-            samples.add(sample("<other>", workload(name), 100));
-            samples.add(sample("floor", workload(name), 900));
-        }
-        Summary summary = Summary.of(List.of("Quorate", "<other>", "floor"), samples);
+        samples.addAll(busy("ensemble-set-30x10-spread", 600, 100, 1200, 50));
+        samples.addAll(busy("ensemble-create-30x10-spread", 400, 100, 1200, 50));
+        samples.addAll(busy("ensemble-get-30x10-spread", 800, 100, 1200, 50));
+        samples.addAll(busy("get-10", 300, 100, 900));
 
-        Path page = Page.write(directory, List.of(run(summary)), null);
-
-        assertThat(page)
+        assertThat(page(directory, samples))
                 .content()
+                .startsWith("""
+                        # Performance
+
+                        On three servers, Quorate handles 6.00 times as many writes per second as ZooKeeper 3.10.0,
+                        4.00 times as many creates and 8.00 times as many reads. A write takes 0.167 of its CPU time.
+
+                        On three servers, Quorate handles 12.0 times as many writes per second as etcd,
+                        """)
                 .contains(
-                        "Quorate answers 3.00 times as many reads per second as <other>, and 3.00 times as many writes.",
-                        "| read | 300 | 100 | 3.00 (3.00 to 3.00) |",
+                        "| operations per second | Quorate | ZooKeeper | etcd | floor | to ZooKeeper | to etcd | to floor | goal |",
+                        "| three servers: write | 600 | 100 | 50.0 | 1,200 | 6.00 (6.00 to 6.00) | 12.0 (12.0 to 12.0)"
+                                + " | 0.500 (0.500 to 0.500) | 6.00 met |",
+                        "| three servers: write | 1.00 | 6.00 | 12.0 | 0.500 | 0.167 (0.167 to 0.167) |",
+                        "| 0.140 missed |",
                         "(pictures/performance-throughput.svg)")
-                .doesNotContain("floor", "Latency");
+                .doesNotContain("as floor", "Latency", "| 300 |");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains(workload("get-10").description() + " | 300 | 100 | 900 | 3.00 (3.00 to 3.00) |")
+                .contains(Workloads.named("get-10").description() + " | 300 | 100 |  | 900 | 3.00 (3.00 to 3.00) |")
                 // All flush counts are zero.
                 .doesNotContain(Quantity.FLUSHES.heading());
         var svg = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(directory.resolve("pictures/performance-throughput.svg").toFile());
         assertThat(svg.getElementsByTagName("rect").getLength())
-                .as("background, legend, and bars of two workloads")
-                .isEqualTo(1 + 2 + 2 * 2);
+                .as("background, legend, and bars of three workloads")
+                .isEqualTo(1 + 3 + 3 * 3);
+    }
+
+    /// The goals are 10 times ZooKeeper's throughput and 0.07 of its CPU time.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OPERATIONS | 1000 | 800  | 10.0 met
+            OPERATIONS | 900  | 1100 | 10.0 missed
+            OPERATIONS | 600  | 800  | 10.0 missed; beyond the floor (8.00), within a quarter of it
+            OPERATIONS | 590  | 800  | 10.0 missed; beyond the floor (8.00), not within a quarter of it
+            SERVER_CPU | 9    | 6    | 0.070 missed
+            SERVER_CPU | 10   | 8    | 0.070 missed; beyond the floor (0.080), within a quarter of it
+            SERVER_CPU | 11   | 8    | 0.070 missed; beyond the floor (0.080), not within a quarter of it
+            """)
+    void aGoalBeyondTheFloorSaysHowNearTheFloorIs(
+            Quantity quantity, double ours, double floor, String goal, @TempDir Path directory) throws Exception {
+        assertThat(page(directory, samples("get-30x10", quantity, ours, 100, floor)))
+                .content()
+                .contains("| " + goal + " |\n");
     }
 
     @Test
-    void memoryComesFirst(@TempDir Path directory) throws Exception {
-        var samples = new ArrayList<Sample>();
-        for (String name : List.of("Quorate", "Apache")) {
-            double resident = name.equals("Quorate") ? 100 : 200;
-            var memory = Map.of(Quantity.RESIDENT, resident, Quantity.PROPORTIONAL, resident - 20);
-            samples.add(new Sample(name, workload("memory-burst"), 1, new Outcome(memory, Map.of())));
-            samples.add(sample(name, workload("get-50x20"), 1));
-        }
-        Path page = Page.write(directory, List.of(run(Summary.of(List.of("Quorate", "Apache"), samples))), null);
-        assertThat(page)
+    void memoryFollowsThroughput(@TempDir Path directory) throws Exception {
+        var samples = new ArrayList<>(samples("memory-busy", Quantity.RESIDENT, 100, 200));
+        samples.addAll(busy("get-30x10", 1, 1, 1));
+        assertThat(page(directory, samples))
                 .content()
-                .contains("| right after 500,000 writes | 100 | 200 | 0.500 (0.500 to 0.500) | 80.0 | 180 |")
-                .containsSubsequence("## Memory", "## Throughput and CPU time");
+                .contains("| under load: 5,000 writes/s | 100 | 200 | 0.500 (0.500 to 0.500) |")
+                .containsSubsequence("## Throughput and CPU time", "## Memory");
+    }
+
+    @Test
+    void thePageShowsEveryStepOfTheDefaultRun() {
+        var figures = new EnumMap<Quantity, Double>(Quantity.class);
+        Stream.of(Quantity.values()).forEach(quantity -> figures.put(quantity, 1.0));
+        var samples = new ArrayList<Sample>();
+        String before = "";
+        for (Step step : DefaultRun.steps()) {
+            samples.add(new Sample("Quorate", step.workload(), 1, new Outcome(figures, Map.of())));
+            RunResult run = run(Summary.of(SERVERS, samples));
+            String sections = new Overview(run.summary(), run.conditions(), _ -> "").sections();
+            assertThat(sections).as(step.workload().name()).isNotEqualTo(before);
+            assertThat(step.rounds()).as(step.workload().name()).isGreaterThanOrEqualTo(3);
+            before = sections;
+        }
     }
 
     @Test
     void aRunWithoutThoseFiguresNamesTheOtherPage(@TempDir Path directory) throws Exception {
-        Summary summary = Summary.of(List.of("Quorate"), List.of(sample("Quorate", workload("get-10"), 1)));
+        Summary summary = Summary.of(List.of("Quorate"), List.of(sample("Quorate", Workloads.named("get-10"), 1)));
         assertThat(Page.write(directory, List.of(run(summary)), null))
                 .content()
                 .contains("`performance-all.md`")
@@ -97,7 +174,7 @@ final class PageTest {
 
     @Test
     void showsTheRatiosOfAnEarlierRun(@TempDir Path directory) throws Exception {
-        Workload workload = workload("get-10");
+        Workload workload = Workloads.named("get-10");
         List<String> both = List.of("Quorate", "Apache");
         var before = List.of(sample("Quorate", workload, 200), sample("Apache", workload, 100));
         Path file = store(directory, both, before);
@@ -113,47 +190,46 @@ final class PageTest {
     }
 
     private static Path store(Path directory, List<String> candidates, List<Sample> samples) throws IOException {
-        var conditions = new RunConditions("a machine", 2, 0, "any", "ext4", List.of("-Xint"), "--rounds 3", Map.of());
-        return ResultFile.write(directory, Instant.EPOCH, conditions, samples, Summary.of(candidates, samples));
+        return ResultFile.write(directory, run(Summary.of(candidates, samples)), samples);
     }
 
     /// Only the floor runs the `disk` workload, so its ratio to Quorate is NaN.
     @Test
     void aResultFileReproducesItsPage(@TempDir Path directory) throws Exception {
         var samples = List.of(
-                sample("Quorate", workload("get-50x20"), 200),
-                sample("floor", workload("get-50x20"), 100),
-                sample("floor", workload("disk"), 100));
+                sample("Quorate", Workloads.named("get-30x10"), 200),
+                sample("floor", Workloads.named("get-30x10"), 100),
+                sample("floor", Workloads.named("disk"), 100));
         RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "floor"), samples));
 
         Path again = Page.write(directory, List.of(stored), stored);
 
         assertThat(again)
                 .content()
-                .contains("a machine", "-Xint", "--rounds 3", "| read | 200 |")
-                .doesNotContain("From run", "joins");
+                .contains("a machine", "a CPU", "-Xint", "--rounds 3", "| one server: read | 200 |")
+                .doesNotContain("From run");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains("run 1 of 1970-01-01T00:00:00Z", workload("disk").description() + " | | 100 |")
+                .contains("run of 1970-01-01T00:00:00Z", Workloads.named("disk").description() + " |  | 100 |")
                 .doesNotContain("NaN", "Infinity");
     }
 
     private static Sample failover(String candidate, int round, double cutOff, double longestMillis) {
         var figures = Map.of(
                 Quantity.CUT_OFF, cutOff, Quantity.FAILED_WRITES, 4 * cutOff, Quantity.LONGEST_WRITE, longestMillis);
-        return new Sample(candidate, workload("failover-killed"), round, new Outcome(figures, Map.of()));
+        return new Sample(candidate, Workloads.named("failover-killed"), round, new Outcome(figures, Map.of()));
     }
 
     @Test
-    void changesOfLeaderShowTheWorstRoundAndAreTheOnlyTableWithEtcd(@TempDir Path directory) throws Exception {
+    void changesOfLeaderShowTheWorstRound(@TempDir Path directory) throws Exception {
         var samples = new ArrayList<Sample>();
         for (int round = 1; round <= 3; round++) {
             samples.add(failover("Quorate", round, 0, 100 * round));
             samples.add(failover("Apache", round, 8, 1000 * round));
             samples.add(failover("etcd", round, 0, 1500));
         }
-        samples.add(sample("Quorate", workload("get-50x20"), 200));
-        samples.add(sample("Apache", workload("get-50x20"), 100));
+        samples.add(sample("Quorate", Workloads.named("get-30x10"), 200));
+        samples.add(sample("Apache", Workloads.named("get-30x10"), 100));
         RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "Apache", "etcd"), samples));
 
         assertThat(Page.write(directory, List.of(stored), null))
@@ -162,7 +238,7 @@ final class PageTest {
                         "| is killed | Quorate | 0 (0) | 0 (0) | 200 (300) | 0 / 0 / 250 met |",
                         "|  | ZooKeeper | 8 (8) | 32 (32) | 2,000 (3,000) |  |",
                         "|  | etcd | 0 (0) | 0 (0) | 1,500 (1,500) |  |")
-                .doesNotContain("etcd, ops/s", "is frozen");
+                .doesNotContain("| to etcd", "is frozen");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
                 .containsSubsequence("| work | Quorate | ZooKeeper | to ZooKeeper | goal |", "| 0 | 8 | 0 |", "0 met");
@@ -170,10 +246,10 @@ final class PageTest {
 
     @Test
     void lockAndRegistryShowTheirGoals(@TempDir Path directory) throws Exception {
-        Workload registry = workload("recipe-registry");
+        Workload registry = Workloads.named("recipe-registry");
         var samples = List.of(
-                sample("Quorate", workload("recipe-lock"), 400),
-                sample("Apache", workload("recipe-lock"), 100),
+                sample("Quorate", Workloads.named("recipe-lock"), 400),
+                sample("Apache", Workloads.named("recipe-lock"), 100),
                 new Sample("Quorate", registry, 1, new Outcome(Map.of(Quantity.SENT, 20.0), Map.of())),
                 new Sample("Apache", registry, 1, new Outcome(Map.of(Quantity.SENT, 40.0), Map.of())));
         RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "Apache"), samples));
@@ -183,19 +259,24 @@ final class PageTest {
                 .contains(
                         "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) | 3.00 met |",
                         "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) | 0.100 missed |")
-                .doesNotContain("Curator on both");
+                .doesNotContain("until all views");
     }
 
     @Test
     void theLastRunOfAWorkloadWins(@TempDir Path directory) throws Exception {
         List<String> candidates = List.of("Quorate");
-        var first =
-                List.of(sample("Quorate", workload("get-50x20"), 200), sample("Quorate", workload("set-50x20"), 300));
-        var second = List.of(sample("Quorate", workload("get-50x20"), 400));
+        var first = List.of(
+                sample("Quorate", Workloads.named("get-30x10"), 200),
+                sample("Quorate", Workloads.named("set-30x10"), 300));
+        var second = List.of(sample("Quorate", Workloads.named("get-30x10"), 400));
         Page.write(directory, List.of(run(Summary.of(candidates, first)), run(Summary.of(candidates, second))), null);
         assertThat(directory.resolve("performance.md"))
                 .content()
-                .contains("| read | 400 |", "| write | 300 |", "From run 1, run 2.", "joins 2 runs")
+                .contains(
+                        "| one server: read | 400 |",
+                        "| one server: write | 300 |",
+                        "From run 1, run 2.",
+                        "run 2 of 1970-01-01T00:00:00Z: get-30x10")
                 .doesNotContain("| 200 |");
     }
 }

@@ -42,7 +42,7 @@ public final class ServerProcesses implements AutoCloseable {
     }
 
     /// Whether the run is shutting down, so that failures of servers are expected.
-    boolean closed() {
+    public boolean closed() {
         return closed;
     }
 

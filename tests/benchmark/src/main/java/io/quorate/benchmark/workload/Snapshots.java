@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Writes at a fixed rate to a standalone server with a million znodes, long enough for it to take snapshots. The
-/// latency is compared with that of a server that takes no snapshots.
+/// Writes at a fixed rate to a standalone server with a million znodes, long enough for it to take snapshots.
 final class Snapshots implements Workload {
     private static final int MANY = 1_000_000;
     private static final EnsembleSpec WITH = EnsembleSpec.STANDALONE.sizedFor(MANY);
@@ -23,16 +22,23 @@ final class Snapshots implements Workload {
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(10);
 
     private final Map<Deployment, List<Outcome>> without = new HashMap<>();
+    private final boolean compared;
+
+    /// @param compared whether the latency is compared with that of a server that takes no snapshots, which takes
+    ///     three times as long
+    Snapshots(boolean compared) {
+        this.compared = compared;
+    }
 
     @Override
     public String name() {
-        return "snapshots";
+        return compared ? "snapshots" : "snapshots-latency";
     }
 
     @Override
     public String description() {
-        return String.format(
-                "%,d sets/s during snapshots of %,d znodes; without: the same with none", PER_SECOND, MANY);
+        return String.format("%,d sets/s during snapshots of %,d znodes", PER_SECOND, MANY)
+                + (compared ? "; without: the same with none" : "");
     }
 
     @Override
@@ -54,15 +60,21 @@ final class Snapshots implements Workload {
 
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
+        if (compared) {
+            measureWithout(deployment, duration.dividedBy(2));
+        }
+        sets(WITH).warmUp(deployment, duration.dividedBy(2));
+    }
+
+    private void measureWithout(Deployment deployment, Duration warmUp) throws IOException {
         SteadyLoad undisturbed = sets(WITH.withoutSnapshots());
-        undisturbed.warmUp(deployment, duration.dividedBy(2));
+        undisturbed.warmUp(deployment, warmUp);
         var outcomes = new ArrayList<Outcome>();
         for (int round = 0; round < ROUNDS; round++) {
             deployment.awaitIdle();
             outcomes.add(undisturbed.measure(deployment, LONG_ENOUGH, PER_SECOND));
         }
         without.put(deployment, outcomes);
-        sets(WITH).warmUp(deployment, duration.dividedBy(2));
     }
 
     @Override
@@ -72,8 +84,10 @@ final class Snapshots implements Workload {
         for (Quantity quantity : new Quantity[] {Quantity.P50, Quantity.P999, Quantity.MAX}) {
             figures.put(quantity, with.figure(quantity));
         }
-        figures.put(Quantity.P999_RATIO, with.figure(Quantity.P999) / medianWithout(deployment, Quantity.P999));
-        figures.put(Quantity.MAX_RATIO, with.figure(Quantity.MAX) / medianWithout(deployment, Quantity.MAX));
+        if (compared) {
+            figures.put(Quantity.P999_RATIO, with.figure(Quantity.P999) / medianWithout(deployment, Quantity.P999));
+            figures.put(Quantity.MAX_RATIO, with.figure(Quantity.MAX) / medianWithout(deployment, Quantity.MAX));
+        }
         return new Outcome(figures, with.errors());
     }
 

@@ -51,6 +51,14 @@ public final class Workloads {
                 .toList();
     }
 
+    /// @throws IllegalArgumentException if there is none with this name
+    public static Workload named(String name) {
+        return all().stream()
+                .filter(workload -> workload.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No workload is called '" + name + "'."));
+    }
+
     private static List<Workload> reads() {
         return List.of(
                 new SteadyLoad(GET, standalone(50, 20), and(ALLOCATED, ofApache(1 / 30.0), goals(6, 1 / 8.0))),
@@ -152,7 +160,12 @@ public final class Workloads {
                 new HeapPerObject(HeapPerObject.Kind.ZNODE),
                 new HeapPerObject(HeapPerObject.Kind.WATCH),
                 new HeapPerObject(HeapPerObject.Kind.SESSION),
-                new Snapshots(),
+                new Snapshots(true),
+                new Snapshots(false),
+                new SteadyLoad(
+                        new RandomAccess(false, MANY, MANY), standalone(30, 10).withTree(MANY), Map.of()),
+                new SteadyLoad(
+                        new RandomAccess(true, MANY, MANY), standalone(30, 10).withTree(MANY), Map.of()),
                 randomAccess(false, FEW, FEW),
                 randomAccess(true, FEW, FEW),
                 // Also fills the server for the workloads below.

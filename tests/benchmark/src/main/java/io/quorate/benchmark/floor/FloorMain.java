@@ -1,7 +1,6 @@
 package io.quorate.benchmark.floor;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -27,37 +26,25 @@ public final class FloorMain {
         int members = (int) config.stringPropertyNames().stream()
                 .filter(key -> key.startsWith(MEMBER))
                 .count();
-        var own = new FlushedLog(data.resolve("floor.log"));
-        if (members == 0) {
-            serve(clients, "standalone", own);
-            return;
+        var log = new FlushedLog(data.resolve("floor.log"));
+        try (var server =
+                FloorServer.listen(clients, members == 0 ? new Leader(log) : join(config, members, data, log))) {
+            server.serve();
         }
+    }
+
+    private static Role join(Properties config, int members, Path data, Log log)
+            throws IOException, InterruptedException {
         InetSocketAddress leader = local(config.getProperty(MEMBER + LEADER).split(":", -1)[1]);
-        if (Integer.parseInt(Files.readString(data.resolve("myid")).strip()) == LEADER) {
-            try (ServerSocketChannel listening = ServerSocketChannel.open().bind(leader)) {
-                serve(clients, "leader", ReplicatedLog.lead(listening, members - 1, own));
-            }
-        } else {
-            Thread.ofPlatform().daemon().start(() -> serveUnchecked(clients, "follower", own));
-            ReplicatedLog.follow(leader, own);
+        if (Integer.parseInt(Files.readString(data.resolve("myid")).strip()) != LEADER) {
+            return new Follower(leader, log);
+        }
+        try (ServerSocketChannel listening = ServerSocketChannel.open().bind(leader)) {
+            return Leader.of(listening, members - 1, log);
         }
     }
 
     private static InetSocketAddress local(String port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(port));
-    }
-
-    private static void serve(InetSocketAddress clients, String mode, Log log) throws IOException {
-        try (var server = FloorServer.listen(clients, mode, log)) {
-            server.serve();
-        }
-    }
-
-    private static void serveUnchecked(InetSocketAddress clients, String mode, Log log) {
-        try {
-            serve(clients, mode, log);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -14,7 +14,6 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,53 +22,45 @@ import java.util.Set;
 /// A single thread that answers all available requests, with one flush for all writes among them.
 public final class FloorServer implements AutoCloseable {
     private static final int IN_BYTES = 1024 * 1024;
-    private static final int OUT_BYTES = 16 * IN_BYTES;
-
-    /// The maximum size of one flush.
-    static final int MAX_FLUSH_BYTES = OUT_BYTES;
-
-    /// Larger than any reply.
-    private static final int ANSWER_BYTES = 64 * 1024;
-
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
     private static final int BACKLOG = 1024;
     private static final int SRVR = 0x73727672;
 
     private final Selector selector;
     private final ServerSocketChannel listening;
-    private final Log log;
+    private final Role role;
     private final byte[] srvr;
     private final ByteBuffer in = ByteBuffer.allocateDirect(IN_BYTES);
-    private final ByteBuffer out = ByteBuffer.allocateDirect(OUT_BYTES);
-    private final ByteBuffer written = ByteBuffer.allocateDirect(MAX_FLUSH_BYTES);
-    private final List<Answered> answered = new ArrayList<>();
+    private final PendingReplies replies = new PendingReplies();
 
     /// The clients that have set a watch. Each gets an event for every change.
     private final Set<SocketChannel> watchers = new LinkedHashSet<>();
 
     private final LockQueues locks = new LockQueues();
 
-    /// The bytes in `out` up to `end` belong to this client.
-    private record Answered(SocketChannel channel, int end) {}
-
     private static final class Client {
         private boolean hasSession;
-        private ByteBuffer unread = ByteBuffer.allocate(0);
+        private ByteBuffer unread = NOTHING;
     }
 
-    private FloorServer(Selector selector, ServerSocketChannel listening, String mode, Log log) {
+    private FloorServer(Selector selector, ServerSocketChannel listening, Role role) {
         this.selector = selector;
         this.listening = listening;
-        this.log = log;
-        this.srvr = ("Zookeeper version: none\nMode: " + mode + "\n").getBytes(StandardCharsets.US_ASCII);
+        this.role = role;
+        this.srvr = ("Zookeeper version: none\nMode: " + role.mode() + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// @param mode the mode in replies to `srvr`: standalone, leader or follower
-    public static FloorServer listen(InetSocketAddress address, String mode, Log log) throws IOException {
+    public static FloorServer standalone(InetSocketAddress address, Log log) throws IOException {
+        return listen(address, new Leader(log));
+    }
+
+    static FloorServer listen(InetSocketAddress address, Role role) throws IOException {
         Selector selector = Selector.open();
         ServerSocketChannel listening = ServerSocketChannel.open().bind(address, BACKLOG);
         listening.configureBlocking(false);
         listening.register(selector, SelectionKey.OP_ACCEPT);
-        return new FloorServer(selector, listening, mode, log);
+        role.register(selector);
+        return new FloorServer(selector, listening, role);
     }
 
     public InetSocketAddress address() throws IOException {
@@ -82,14 +73,18 @@ public final class FloorServer implements AutoCloseable {
             while (selector.isOpen()) {
                 selector.select();
                 for (SelectionKey key : selector.selectedKeys()) {
-                    if (key.isAcceptable()) {
-                        accept();
-                    } else if (key.attachment() instanceof Client client) {
-                        read((SocketChannel) key.channel(), client);
+                    switch (key.attachment()) {
+                        case Client client -> read((SocketChannel) key.channel(), client);
+                        case Peer peer -> peer.onReady(key);
+                        case null, default -> accept();
                     }
                 }
                 selector.selectedKeys().clear();
-                flush();
+                role.send();
+                // The clients of the previous batch work while this one is flushed.
+                replies.release(role.committedBytes());
+                role.flush();
+                replies.release(role.committedBytes());
             }
         } catch (ClosedSelectorException e) {
             // The server was closed.
@@ -125,13 +120,10 @@ public final class FloorServer implements AutoCloseable {
             }
             answer(channel, client, in.position() + Integer.BYTES, length);
             in.position(in.position() + Integer.BYTES + length);
-            if (out.remaining() < ANSWER_BYTES || written.remaining() < IN_BYTES) {
-                answered.add(new Answered(channel, out.position()));
-                flush();
-            }
         }
-        client.unread = ByteBuffer.allocate(in.remaining()).put(in).flip();
-        answered.add(new Answered(channel, out.position()));
+        client.unread =
+                in.hasRemaining() ? ByteBuffer.allocate(in.remaining()).put(in).flip() : NOTHING;
+        replies.assign(channel, role.addedBytes());
     }
 
     private boolean fill(SocketChannel channel) {
@@ -145,7 +137,7 @@ public final class FloorServer implements AutoCloseable {
     private void answer(SocketChannel channel, Client client, int at, int length) {
         if (!client.hasSession) {
             client.hasSession = true;
-            Replies.writeConnectResponse(out);
+            Replies.writeConnectResponse(replies.out());
             return;
         }
         if (locks.handles(in, at, length)) {
@@ -155,18 +147,21 @@ public final class FloorServer implements AutoCloseable {
         if (Replies.asksForWatch(in, at)) {
             watchers.add(channel);
         } else if (!watchers.isEmpty() && Replies.changesData(in, at)) {
+            role.add(in, at, length);
             notify(watchers, channel, Replies.event(in, at, length));
+            Replies.answer(in, at, length, replies.out());
+            return;
         }
-        if (Replies.answer(in, at, length, out)) {
-            write(at, length);
+        if (Replies.answer(in, at, length, replies.out())) {
+            role.add(in, at, length);
         }
     }
 
     private void answerLockRequest(SocketChannel channel, int at, int length) {
         ClientCodec.RequestFrame frame = Replies.request(in, at, length);
-        Replies.write(locks.answer(frame, channel), out);
+        Replies.write(locks.answer(frame, channel), replies.out());
         if (frame.request().op().kind() == OpCode.Kind.WRITE) {
-            write(at, length);
+            role.add(in, at, length);
         }
         if (frame.request() instanceof Request.Delete delete) {
             String path = String.valueOf(delete.path());
@@ -177,46 +172,12 @@ public final class FloorServer implements AutoCloseable {
         }
     }
 
-    private void write(int at, int length) {
-        written.put(written.position(), in, at, length);
-        written.position(written.position() + length);
-    }
-
-    /// @param writer the client that caused the event; `out` may already have replies for it
+    /// @param writer the client that caused the event; earlier replies to it may not be assigned yet
     private void notify(Collection<SocketChannel> recipients, SocketChannel writer, byte[] event) {
-        answered.add(new Answered(writer, out.position()));
+        replies.assign(writer, role.addedBytes());
         for (SocketChannel watcher : recipients) {
-            out.put(event);
-            answered.add(new Answered(watcher, out.position()));
-        }
-    }
-
-    /// Flushes the writes, then sends the replies.
-    private void flush() throws IOException {
-        if (written.position() > 0) {
-            log.append(written.flip());
-            written.clear();
-        }
-        out.flip();
-        int all = out.limit();
-        for (Answered each : answered) {
-            out.limit(each.end());
-            send(each.channel());
-        }
-        assert out.position() == all;
-        answered.clear();
-        out.clear();
-    }
-
-    /// Spins on a full socket, because the benchmark's clients never stop reading.
-    private void send(SocketChannel channel) {
-        try {
-            while (out.hasRemaining()) {
-                channel.write(out);
-            }
-        } catch (IOException e) {
-            // The client has disconnected.
-            out.position(out.limit());
+            replies.out().put(event);
+            replies.assign(watcher, role.addedBytes());
         }
     }
 
@@ -224,6 +185,6 @@ public final class FloorServer implements AutoCloseable {
     public void close() throws IOException {
         selector.close();
         listening.close();
-        log.close();
+        role.close();
     }
 }

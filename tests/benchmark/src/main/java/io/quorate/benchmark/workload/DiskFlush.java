@@ -19,7 +19,7 @@ record DiskFlush() implements Workload {
 
     @Override
     public String description() {
-        return "append of 1 KiB to a preallocated file, and fdatasync";
+        return "append of 1 KiB to a preallocated file, with direct I/O and fdatasync";
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.benchmark.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.FirstReply;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,9 @@ final class EnsembleTest {
             var floor = new ServerUnderTest.Floor(System.getProperty("java.class.path"));
             Ensemble ensemble = Ensemble.start(floor, EnsembleSpec.ENSEMBLE, processes);
             assertThat(ensemble.leader()).isEqualTo(ensemble.addresses().getFirst());
-            FirstReply.toWrite(List.of(ensemble.leader()));
+            for (Endpoint server : ensemble.followersFirst()) {
+                FirstReply.toWrite(List.of(server));
+            }
             ensemble.discard();
             assertThat(directory.resolve("run")).isEmptyDirectory();
         }

@@ -46,7 +46,7 @@ final class WorkloadsTest {
     void theFloorAnswersAsTheGeneratorExpects(Traffic traffic, @TempDir Path directory) throws Exception {
         var anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var threads = Executors.newSingleThreadExecutor();
-                var server = FloorServer.listen(anywhere, "standalone", new FlushedLog(directory.resolve("log")))) {
+                var server = FloorServer.standalone(anywhere, new FlushedLog(directory.resolve("log")))) {
             Future<?> serving = threads.submit(() -> {
                 server.serve();
                 return null;

@@ -1,0 +1,125 @@
+package io.quorate.benchmark.floor;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Proposes its own writes and the forwarded ones in batches, and flushes each batch in parallel with the followers.
+/// It collects the next batch until a majority has flushed this one. A commit travels with the next proposal if that
+/// is ready. Without followers, it is a standalone server.
+final class Leader implements Role {
+    private final Log log;
+    private final GrowingBuffer batch = new GrowingBuffer();
+    private final List<Link> followers = new ArrayList<>();
+    private final Progress own = new Progress();
+    private long addedBytes;
+    private long proposedBytes;
+    private boolean mustFlush;
+    private boolean awaitsQuorum;
+
+    /// How many bytes of one server's writes are proposed and committed.
+    private static final class Progress {
+        private long proposedBytes;
+        private long committedBytes;
+
+        void commit() {
+            committedBytes = proposedBytes;
+        }
+    }
+
+    private record Link(Peer peer, Progress forwarded) {}
+
+    Leader(Log log) {
+        this.log = log;
+    }
+
+    /// Waits until all `followers` have connected.
+    static Leader of(ServerSocketChannel listening, int followers, Log log) throws IOException {
+        var leader = new Leader(log);
+        while (leader.followers.size() < followers) {
+            leader.followers.add(new Link(new Peer(listening.accept(), leader.batch), new Progress()));
+        }
+        return leader;
+    }
+
+    @Override
+    public String mode() {
+        return followers.isEmpty() ? "standalone" : "leader";
+    }
+
+    @Override
+    public void register(Selector selector) throws IOException {
+        for (Link follower : followers) {
+            follower.peer().register(selector);
+        }
+    }
+
+    @Override
+    public void add(ByteBuffer in, int at, int length) {
+        batch.put(in, at, length);
+        addedBytes += length;
+    }
+
+    @Override
+    public long addedBytes() {
+        return addedBytes;
+    }
+
+    @Override
+    public long committedBytes() {
+        return own.committedBytes;
+    }
+
+    @Override
+    public void send() throws IOException {
+        commitWithQuorum();
+        ByteBuffer proposal = !awaitsQuorum && batch.size() > 0 ? propose() : Peer.NO_WRITES;
+        for (Link follower : followers) {
+            follower.peer().send(follower.forwarded().committedBytes, proposal);
+        }
+    }
+
+    private ByteBuffer propose() {
+        proposedBytes += batch.size();
+        own.proposedBytes = addedBytes;
+        for (Link follower : followers) {
+            follower.forwarded().proposedBytes = follower.peer().receivedBytes();
+        }
+        mustFlush = true;
+        awaitsQuorum = true;
+        return batch.content();
+    }
+
+    @Override
+    public void flush() throws IOException {
+        if (mustFlush) {
+            log.append(batch.content());
+            batch.clear();
+            mustFlush = false;
+            commitWithQuorum();
+        }
+    }
+
+    private void commitWithQuorum() {
+        int flushed = 1;
+        for (Link follower : followers) {
+            flushed += follower.peer().receivedMark() == proposedBytes ? 1 : 0;
+        }
+        if (awaitsQuorum && 2 * flushed > 1 + followers.size()) {
+            awaitsQuorum = false;
+            own.commit();
+            followers.forEach(follower -> follower.forwarded().commit());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Link follower : followers) {
+            follower.peer().close();
+        }
+        log.close();
+    }
+}

@@ -49,6 +49,11 @@
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-x-discovery</artifactId>
     </dependency>
+    <!-- For etcd's gRPC. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
     <!-- Curator's client, and the servers in separate processes. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
@@ -61,11 +66,6 @@
     </dependency>
 
     <!-- Only for the copy below. ZooKeeper uses Netty for TLS, and Netty needs the transports for epoll. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>

@@ -226,7 +226,9 @@ public final class Ensemble {
     public Usage usage() throws IOException {
         long allocated = 0;
         for (Server server : servers) {
-            allocated += server.jvmMonitor().allocatedBytes();
+            allocated += candidate instanceof ServerUnderTest.Etcd
+                    ? 0
+                    : server.jvmMonitor().allocatedBytes();
         }
         return new Usage(cpuNanos(), allocated, SystemCounters.writtenBytes(processes()), SystemCounters.flushes());
     }

@@ -105,9 +105,12 @@ public sealed interface ServerUnderTest {
         }
     }
 
-    /// etcd, which only the workloads with a failing leader support.
+    /// etcd, with default settings except for its quota.
     record Etcd(Path program) implements ServerUnderTest {
         public static final String NAME = "etcd";
+
+        /// The recommended maximum. The history of one long measurement with large values exceeds the default of 2 GiB.
+        private static final String QUOTA = "--quota-backend-bytes=" + (8L << 30);
 
         /// @param path directories, as in the variable `PATH`
         public static Optional<Etcd> find(String path) {
@@ -126,8 +129,8 @@ public sealed interface ServerUnderTest {
         @Override
         public Command server(ServerFiles files, int heapMegabytes, List<String> options) {
             // The token can be any text, so it carries the marker.
-            var command = new ArrayList<>(
-                    List.of(program.toString(), "--data-dir=data", "--initial-cluster-token=" + ProcessReaper.MARKER));
+            var command = new ArrayList<>(List.of(
+                    program.toString(), "--data-dir=data", QUOTA, "--initial-cluster-token=" + ProcessReaper.MARKER));
             command.addAll(options);
             return Command.of(command);
         }

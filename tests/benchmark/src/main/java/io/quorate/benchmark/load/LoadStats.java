@@ -63,17 +63,17 @@ public final class LoadStats {
         maxNanos = Math.max(maxNanos, latencyNanos);
     }
 
-    void recordError(String error) {
+    public void recordError(String error) {
         errors.merge(error, 1L, Long::sum);
     }
 
-    void recordTimes(long elapsed, long cpu) {
+    public void recordTimes(long elapsed, long cpu) {
         elapsedNanos = elapsed;
         cpuNanos = cpu;
     }
 
     /// Adds the counts of a thread that ran at the same time.
-    void add(LoadStats other) {
+    public void add(LoadStats other) {
         latencies.add(other.latencies);
         maxNanos = Math.max(maxNanos, other.maxNanos);
         other.errors.forEach((error, count) -> errors.merge(error, count, Long::sum));

@@ -6,6 +6,7 @@ import java.util.List;
 
 /// Cycles through a list of requests endlessly, and checks the replies.
 public final class Repeated implements RequestSource {
+    private final List<Request> requests;
     private final List<Template> templates;
     private final List<Expected> expected;
     private final int group;
@@ -27,12 +28,16 @@ public final class Repeated implements RequestSource {
     /// @param group the number of consecutive requests that belong together; a run never ends within a group
     public Repeated(List<Exchange> exchanges, int group) {
         this.group = group;
-        templates = exchanges.stream()
-                .map(exchange -> Template.of(exchange.request()))
-                .toList();
+        requests = exchanges.stream().map(Exchange::request).toList();
+        templates = requests.stream().map(Template::of).toList();
         expected = exchanges.stream()
                 .map(exchange -> new Expected(ByteBuffer.wrap(exchange.start()), exchange.bytes()))
                 .toList();
+    }
+
+    /// The requests of one cycle.
+    public List<Request> requests() {
+        return requests;
     }
 
     @Override

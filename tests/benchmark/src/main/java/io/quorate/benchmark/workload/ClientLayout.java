@@ -51,11 +51,6 @@ record ClientLayout(EnsembleSpec spec, int clients, int inFlight, Placement plac
         };
     }
 
-    /// Whether the result depends on servers other than a nearby leader.
-    boolean needsRealEnsemble() {
-        return placement != Placement.LEADER || spec.isFarApart();
-    }
-
     /// The same clients on other servers.
     ClientLayout on(EnsembleSpec another, Placement place) {
         return new ClientLayout(another, clients, inFlight, place);

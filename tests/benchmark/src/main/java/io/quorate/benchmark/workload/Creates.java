@@ -1,9 +1,12 @@
 package io.quorate.benchmark.workload;
 
+import io.quorate.benchmark.etcd.EtcdCall;
 import io.quorate.benchmark.load.Creations;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Znodes;
 import io.quorate.protocol.client.Request;
+import java.util.Iterator;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,6 +23,11 @@ record Creates() implements Traffic {
     @Override
     public RequestSource work(Place place) {
         return new Creations(place.parent(), Znodes.content(place.parent()), MAX_ZNODES / place.clients());
+    }
+
+    @Override
+    public Optional<Iterator<EtcdCall>> etcdWork(Place place) {
+        return Optional.of(EtcdCall.creations(place.parent(), MAX_ZNODES / place.clients()));
     }
 
     @Override

@@ -1,10 +1,14 @@
 package io.quorate.benchmark.workload;
 
+import io.quorate.benchmark.etcd.EtcdCall;
 import io.quorate.benchmark.load.Repeated;
 import io.quorate.benchmark.load.Repeated.Exchange;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Znodes;
+import io.quorate.protocol.client.Request;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,7 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param children the number of znodes to create below each client's parent
 /// @param workBelow returns a client's requests, given its parent
-record CyclicTraffic(String name, int children, boolean needsTree, Function<String, RequestSource> workBelow)
+record CyclicTraffic(String name, int children, boolean needsTree, Function<String, Repeated> workBelow)
         implements Traffic {
     private static final int FEW = 4;
     private static final int SETS_PER_MULTI = 10;
@@ -71,5 +75,18 @@ record CyclicTraffic(String name, int children, boolean needsTree, Function<Stri
     @Override
     public RequestSource work(Place place) {
         return workBelow.apply(place.parent());
+    }
+
+    @Override
+    public Optional<Iterator<EtcdCall>> etcdWork(Place place) {
+        List<Request> requests = workBelow.apply(place.parent()).requests();
+        List<EtcdCall> calls = requests.stream()
+                .flatMap(request -> EtcdCall.like(request).stream())
+                .toList();
+        return calls.size() < requests.size()
+                ? Optional.empty()
+                : Optional.of(Stream.iterate(0, i -> (i + 1) % calls.size())
+                        .map(calls::get)
+                        .iterator());
     }
 }

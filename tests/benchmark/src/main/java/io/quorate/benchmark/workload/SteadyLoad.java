@@ -53,7 +53,12 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
 
     @Override
     public boolean supports(ServerUnderTest candidate) {
-        return !(candidate instanceof ServerUnderTest.Floor) || !(layout.needsRealEnsemble() || traffic.needsTree());
+        return !(candidate instanceof ServerUnderTest.Floor) || !(layout.spec().isFarApart() || traffic.needsTree());
+    }
+
+    @Override
+    public boolean supportsEtcd() {
+        return new EtcdSteadyLoad(traffic, layout).isPossible();
     }
 
     @Override
@@ -66,15 +71,20 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
         int times = deployment.isRunning(layout.spec()) ? 1 : FIRST_WARM_UP;
         // Starting the servers and filling a large tree do not count as warm-up time.
         deployment.servers(layout.spec());
-        long end = System.nanoTime() + times * duration.toNanos();
-        for (long left = times * duration.toNanos(); left > 0; left = end - System.nanoTime()) {
+        // etcd has no JIT compiler, but its load generator does.
+        boolean brief = deployment.candidate() instanceof ServerUnderTest.Etcd;
+        long nanos = times * (brief ? Math.min(duration.toNanos(), WARM_UP_SLICE.toNanos()) : duration.toNanos());
+        long end = System.nanoTime() + nanos;
+        for (long left = nanos; left > 0; left = end - System.nanoTime()) {
             steady.measure(deployment, Duration.ofNanos(Math.min(left, WARM_UP_SLICE.toNanos())));
         }
     }
 
     @Override
     public Outcome measure(Deployment deployment, Duration duration) throws IOException {
-        return measure(deployment, duration, 0);
+        return deployment.candidate() instanceof ServerUnderTest.Etcd
+                ? new EtcdSteadyLoad(traffic, layout).measure(deployment, duration)
+                : measure(deployment, duration, 0);
     }
 
     /// @param perSecond as for {@link Load#run}

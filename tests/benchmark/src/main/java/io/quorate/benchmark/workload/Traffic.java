@@ -1,9 +1,12 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.etcd.EtcdCall;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.protocol.client.Request;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The requests of each client of a {@link SteadyLoad} workload. Every client works below its own parent znode, and so
@@ -17,6 +20,11 @@ interface Traffic {
     }
 
     RequestSource work(Place place);
+
+    /// The same requests for etcd. Empty if etcd has no equivalent.
+    default Optional<Iterator<EtcdCall>> etcdWork(Place place) {
+        return Optional.empty();
+    }
 
     /// Whether the replies depend on earlier requests, so that {@link ServerUnderTest.Floor} cannot give them.
     default boolean needsTree() {

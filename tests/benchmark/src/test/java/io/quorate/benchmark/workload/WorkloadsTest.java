@@ -2,6 +2,7 @@ package io.quorate.benchmark.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.floor.FloorServer;
 import io.quorate.benchmark.floor.FlushedLog;
 import io.quorate.benchmark.load.Endpoint;
@@ -15,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -30,6 +32,20 @@ final class WorkloadsTest {
     @Test
     void noTwoWorkloadsHaveTheSameName() {
         assertThat(Workloads.all().stream().map(Workload::name)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void etcdRunsPlainReadsAndWritesOnly() {
+        assertThat(Workloads.all().stream().filter(Workload::supportsEtcd).map(Workload::name))
+                .contains("get-30x10", "set-1", "set-10k-10x10", "ensemble-create-30x10-spread")
+                .noneMatch(name -> name.matches("(exists|children|multi|ephemeral|lock|far)-.*|.*-of-.*"));
+    }
+
+    @Test
+    void theFloorRunsWithClientsAtAllServers() {
+        assertThat(new SteadyLoad(CyclicTraffic.SET, ClientLayout.spread(30, 10), Map.of())
+                        .supports(new ServerUnderTest.Floor("")))
+                .isTrue();
     }
 
     static Stream<Traffic> traffics() {

@@ -18,8 +18,6 @@ import java.util.Optional;
 /// each workload, and stay for all of its rounds.
 record Recipe(Kind kind, Clients clients) implements Workload {
     private static final int CONTENDERS = 100;
-    private static final int INSTANCES = 2000;
-    private static final int CONSUMERS = 200;
 
     /// All four JVMs have just started.
     private static final int WARM_UP_FACTOR = 4;
@@ -27,8 +25,20 @@ record Recipe(Kind kind, Clients clients) implements Workload {
     private static final Duration WARM_UP_SLICE = Duration.ofSeconds(2);
 
     enum Kind {
-        LOCK,
-        REGISTRY
+        LOCK("recipe-lock", 0, 0),
+        REGISTRY("recipe-registry", 2000, 200),
+        /// For the default run. Each consumer first reads all instances, which takes minutes in the larger registry.
+        SMALL_REGISTRY("recipe-registry-small", 1000, 50);
+
+        private final String workload;
+        private final int instances;
+        private final int consumers;
+
+        Kind(String workload, int instances, int consumers) {
+            this.workload = workload;
+            this.instances = instances;
+            this.consumers = consumers;
+        }
     }
 
     /// The libraries with which Quorate and ZooKeeper are used.
@@ -63,19 +73,21 @@ record Recipe(Kind kind, Clients clients) implements Workload {
                 new Recipe(Kind.REGISTRY, Clients.OWN),
                 new Recipe(Kind.REGISTRY, Clients.CURATOR),
                 new Recipe(Kind.REGISTRY, Clients.QUORATE),
-                new Recipe(Kind.REGISTRY, Clients.REQUERY));
+                new Recipe(Kind.REGISTRY, Clients.REQUERY),
+                new Recipe(Kind.SMALL_REGISTRY, Clients.OWN));
     }
 
     @Override
     public String name() {
-        return (kind == Kind.LOCK ? "recipe-lock" : "recipe-registry") + clients.suffix;
+        return kind.workload + clients.suffix;
     }
 
     @Override
     public String description() {
         String work = switch (kind) {
             case LOCK -> String.format("handovers of one lock among %d contenders", CONTENDERS);
-            case REGISTRY -> String.format("a tenth of %,d instances restart, %d consumers", INSTANCES, CONSUMERS);
+            case REGISTRY, SMALL_REGISTRY ->
+                String.format("a tenth of %,d instances restart, %d consumers", kind.instances, kind.consumers);
         };
         return work + ", 3 servers; " + clients.text;
     }
@@ -88,6 +100,7 @@ record Recipe(Kind kind, Clients clients) implements Workload {
         return switch (kind) {
             case LOCK -> Map.of(Quantity.OPERATIONS, Goal.ofApache(3));
             case REGISTRY -> Map.of(Quantity.TIME, Goal.ofApache(1 / 5.0), Quantity.SENT, Goal.ofApache(1 / 10.0));
+            case SMALL_REGISTRY -> Map.of();
         };
     }
 
@@ -124,7 +137,8 @@ record Recipe(Kind kind, Clients clients) implements Workload {
     private List<String> scenario() {
         return switch (kind) {
             case LOCK -> List.of("lock", Integer.toString(CONTENDERS));
-            case REGISTRY -> List.of("registry", Integer.toString(INSTANCES), Integer.toString(CONSUMERS));
+            case REGISTRY, SMALL_REGISTRY ->
+                List.of("registry", Integer.toString(kind.instances), Integer.toString(kind.consumers));
         };
     }
 
@@ -150,7 +164,7 @@ record Recipe(Kind kind, Clients clients) implements Workload {
                 figures.put(Quantity.CLIENT_CPU, measured.cpuNanos() / 1e3 / handovers);
                 bytes.ifPresent(counted -> figures.put(Quantity.SENT_EACH, counted.toClients() / handovers));
             }
-            case REGISTRY -> {
+            case REGISTRY, SMALL_REGISTRY -> {
                 figures.put(Quantity.TIME, measured.nanosPerOperation() / 1e6);
                 figures.put(Quantity.CPU, serverCpuNanos / 1e6);
                 figures.put(Quantity.CLIENTS_CPU, measured.cpuNanos() / 1e6);

@@ -1,6 +1,10 @@
 package io.quorate.protocol;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Reads jute primitives from a complete record. Malformed input throws only {@link MalformedException}.
@@ -12,6 +16,9 @@ public final class JuteReader {
     /// The maximum length of a buffer or string in a stream of unknown length: twice the default
     /// `jute.maxbuffer` (0xfffff), because a stored txn is larger than its request.
     public static final int MAX_BUFFER_BYTES = 2 * 0xfffff;
+
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] bytes;
     private final int start;
@@ -77,7 +84,7 @@ public final class JuteReader {
 
     public long readLong() {
         requireRemaining(Long.BYTES, "long");
-        long value = ((long) intAt(position) << 32) | (intAt(position + 4) & 0xFFFF_FFFFL);
+        long value = (long) LONG.get(bytes, position);
         position += Long.BYTES;
         return value;
     }
@@ -88,8 +95,7 @@ public final class JuteReader {
         if (length < 0) {
             return null;
         }
-        byte[] copy = new byte[length];
-        System.arraycopy(bytes, position, copy, 0, length);
+        byte[] copy = Arrays.copyOfRange(bytes, position, position + length);
         position += length;
         return copy;
     }
@@ -156,20 +162,28 @@ public final class JuteReader {
     }
 
     private int readLength(String field) {
-        int at = position();
         int length = readInt();
         if (length < -1 || length > remaining()) {
-            throw new MalformedException(field + " at byte " + at + " declares " + length + " bytes; expected -1 to "
-                    + remaining() + ", the number of remaining bytes");
+            throw badLength(field, length);
         }
         return length;
     }
 
+    private MalformedException badLength(String field, int length) {
+        return new MalformedException(field + " at byte " + (position() - Integer.BYTES) + " declares " + length
+                + " bytes; expected -1 to " + remaining() + ", the number of remaining bytes");
+    }
+
+    /// Small enough to be inlined by both JIT compilers.
     private void requireRemaining(int count, String field) {
         if (end - position < count) {
-            throw new MalformedException(
-                    field + " at byte " + position() + " needs " + count + " bytes; only " + remaining() + " are left");
+            throw tooShort(count, field);
         }
+    }
+
+    private MalformedException tooShort(int count, String field) {
+        return new MalformedException(
+                field + " at byte " + position() + " needs " + count + " bytes; only " + remaining() + " are left");
     }
 
     private int intAt(int index) {
@@ -177,9 +191,6 @@ public final class JuteReader {
     }
 
     public static int intAt(byte[] bytes, int index) {
-        return (bytes[index] << 24)
-                | ((bytes[index + 1] & 0xFF) << 16)
-                | ((bytes[index + 2] & 0xFF) << 8)
-                | (bytes[index + 3] & 0xFF);
+        return (int) INT.get(bytes, index);
     }
 }

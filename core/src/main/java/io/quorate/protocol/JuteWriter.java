@@ -142,16 +142,21 @@ public final class JuteWriter {
         copyThreshold = maxCapacity;
     }
 
+    /// Small enough to be inlined by both JIT compilers.
     private void ensureCapacity(int extraBytes) {
         if (bytes.length - size < extraBytes) {
-            if (overflow != null && extraBytes > maxCapacity - size) {
-                flushTo(overflow);
-            }
-            int needed = Math.addExact(size, extraBytes);
-            if (needed > bytes.length) {
-                long doubled = Math.min(Math.min(2L * bytes.length, maxCapacity), Integer.MAX_VALUE - 8);
-                bytes = Arrays.copyOf(bytes, Math.max(needed, (int) doubled));
-            }
+            makeRoom(extraBytes);
+        }
+    }
+
+    private void makeRoom(int extraBytes) {
+        if (overflow != null && extraBytes > maxCapacity - size) {
+            flushTo(overflow);
+        }
+        int needed = Math.addExact(size, extraBytes);
+        if (needed > bytes.length) {
+            long doubled = Math.min(Math.min(2L * bytes.length, maxCapacity), Integer.MAX_VALUE - 8);
+            bytes = Arrays.copyOf(bytes, Math.max(needed, (int) doubled));
         }
     }
 

@@ -29,14 +29,14 @@ public final class LocalSessions {
     }
 
     public boolean contains(SessionId session) {
-        return timeouts.containsKey(session);
+        return !timeouts.isEmpty() && timeouts.containsKey(session);
     }
 
     /// Restarts the timeout of a session.
     ///
     /// @return whether the session is a live local session
     public boolean touch(SessionId session, int timeoutMillis, long nowMillis) {
-        return tracker.touch(session, timeoutMillis, nowMillis);
+        return !timeouts.isEmpty() && tracker.touch(session, timeoutMillis, nowMillis);
     }
 
     /// Restarts the timeouts of all sessions.

@@ -57,8 +57,9 @@ public final class SessionTracker {
         if (tracked == null || tracked.closing) {
             return false;
         }
-        long bucket = bucketOf(nowMillis + timeoutMillis);
-        if (bucket != tracked.bucket) {
+        long expiryMillis = nowMillis + timeoutMillis;
+        if (expiryMillis >= tracked.bucket || expiryMillis < tracked.bucket - tickMillis) {
+            long bucket = bucketOf(expiryMillis);
             leaveBucket(session, tracked);
             tracked.bucket = bucket;
             buckets.computeIfAbsent(bucket, ignored -> new LinkedHashSet<>()).add(session);

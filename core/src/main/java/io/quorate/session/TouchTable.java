@@ -10,7 +10,11 @@ public final class TouchTable {
     private Map<SessionId, Integer> touched = new LinkedHashMap<>();
 
     public void touch(SessionId session, int timeoutMillis) {
-        touched.put(session, timeoutMillis);
+        // Most requests repeat an entry, and the comparison saves boxing its timeout.
+        Integer known = touched.get(session);
+        if (known == null || known != timeoutMillis) {
+            touched.put(session, timeoutMillis);
+        }
     }
 
     /// Removes a closed session.

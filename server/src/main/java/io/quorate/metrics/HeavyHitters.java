@@ -1,8 +1,6 @@
 package io.quorate.metrics;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,31 +12,36 @@ import java.util.Map;
 final class HeavyHitters {
     static final int CAPACITY = 200;
 
-    private static final Comparator<Map.Entry<String, Count>> BY_COUNT =
-            Comparator.comparingLong(entry -> entry.getValue().atMost());
-
     private final Map<String, Count> counts = new HashMap<>();
 
     /// The items that had the lowest count at the last scan. Counts only grow, so one scan serves many evictions.
     /// A scan for each new item took 7 % of a server's CPU time under a lock, whose znodes all have new names.
-    private final List<String> leastFrequent = new ArrayList<>();
+    private final List<Count> leastFrequent = new ArrayList<>();
 
     private long leastCount;
 
-    /// @param inherited the count of the item that this one replaced
-    private record Count(long atMost, long inherited) {
-        Count and(long times) {
-            return new Count(atMost + times, inherited);
+    private static final class Count {
+        private final String item;
+
+        /// The count of the item that this one replaced.
+        private final long inherited;
+
+        private long atMost;
+
+        Count(String item, long inherited) {
+            this.item = item;
+            this.inherited = inherited;
+            this.atMost = inherited;
         }
     }
 
     void add(String item, long times) {
-        Count known = counts.get(item);
-        if (known == null) {
-            long inherited = counts.size() < CAPACITY ? 0 : evictLeastFrequent();
-            known = new Count(inherited, inherited);
+        Count count = counts.get(item);
+        if (count == null) {
+            count = new Count(item, counts.size() < CAPACITY ? 0 : evictLeastFrequent());
+            counts.put(item, count);
         }
-        counts.put(item, known.and(times));
+        count.atMost += times;
     }
 
     private long evictLeastFrequent() {
@@ -46,28 +49,31 @@ final class HeavyHitters {
             if (leastFrequent.isEmpty()) {
                 findLeastFrequent();
             }
-            String item = leastFrequent.removeLast();
-            Count count = counts.get(item);
-            if (count != null && count.atMost() == leastCount) {
-                counts.remove(item);
+            Count count = leastFrequent.removeLast();
+            if (count.atMost == leastCount) {
+                counts.remove(count.item);
                 return leastCount;
             }
         }
     }
 
     private void findLeastFrequent() {
-        leastCount = Collections.min(counts.entrySet(), BY_COUNT).getValue().atMost();
-        counts.forEach((item, count) -> {
-            if (count.atMost() == leastCount) {
-                leastFrequent.add(item);
+        leastCount = Long.MAX_VALUE;
+        for (Count count : counts.values()) {
+            if (count.atMost < leastCount) {
+                leastCount = count.atMost;
+                leastFrequent.clear();
             }
-        });
+            if (count.atMost == leastCount) {
+                leastFrequent.add(count);
+            }
+        }
     }
 
     /// Returns a lower bound of each item's count.
     Map<String, Long> counts() {
         Map<String, Long> lowerBounds = new HashMap<>();
-        counts.forEach((item, count) -> lowerBounds.put(item, count.atMost() - count.inherited()));
+        counts.forEach((item, count) -> lowerBounds.put(item, count.atMost - count.inherited));
         return lowerBounds;
     }
 }

@@ -17,6 +17,9 @@ final class NamespaceSizes {
     /// Well above the number of namespaces, so that linear probing soon finds an empty slot.
     private static final int SLOTS = 256;
 
+    /// The multiplier of Fibonacci hashing.
+    private static final int SCATTER = 0x9E3779B9;
+
     /// An open-addressing hash table. A lookup allocates no substring. Entries are never removed.
     private final AtomicReferenceArray<@Nullable Sizes> table = new AtomicReferenceArray<>(SLOTS);
 
@@ -25,7 +28,12 @@ final class NamespaceSizes {
 
     private int size;
 
-    /// The entry of the previous path. Consecutive paths often have the same namespace.
+    /// The previous path and the end of its namespace. Consecutive paths often have the same namespace.
+    private String latestPath = "/";
+
+    private int latestEnd = 1;
+
+    /// The entry of that namespace; null if it is not counted.
     private @Nullable Sizes latest;
 
     private record Sizes(String namespace, SingleWriterHistogram values) {
@@ -36,31 +44,43 @@ final class NamespaceSizes {
     }
 
     void add(String path, long bytes) {
-        Sizes sizes = latest;
-        if (sizes == null || !sizes.matches(path)) {
-            sizes = find(path);
-            latest = sizes;
-        }
+        Sizes sizes = isInLatestNamespace(path) ? latest : find(path);
         if (sizes != null) {
             sizes.values().add(bytes);
         }
+    }
+
+    private boolean isInLatestNamespace(String path) {
+        int end = latestEnd;
+        return path.regionMatches(0, latestPath, 0, end) && (path.length() == end || path.charAt(end) == '/');
     }
 
     /// Returns null for the root, for a very long name, or if the table is full.
     private @Nullable Sizes find(String path) {
         int slash = path.indexOf('/', 1);
         int end = slash < 0 ? path.length() : slash;
+        if (end <= 1 || end > LongPaths.MAX_CHARS) {
+            return null;
+        }
+        latest = findOrAdd(path, end);
+        latestPath = LongPaths.shortened(path);
+        latestEnd = end;
+        return latest;
+    }
+
+    private @Nullable Sizes findOrAdd(String path, int end) {
         int hash = 0;
         for (int i = 1; i < end; i++) {
             hash = 31 * hash + path.charAt(i);
         }
-        int slot = Math.floorMod(hash, SLOTS);
+        // Names that differ in a number have adjacent hashes, which would form long runs of occupied slots.
+        int slot = ((hash * SCATTER) >>> 16) % SLOTS;
         Sizes sizes = table.get(slot);
         while (sizes != null && !(hashes[slot] == hash && sizes.matches(path))) {
             slot = (slot + 1) % SLOTS;
             sizes = table.get(slot);
         }
-        if (sizes == null && size < MAX_NAMESPACES && end > 1 && end <= LongPaths.MAX_CHARS) {
+        if (sizes == null && size < MAX_NAMESPACES) {
             size++;
             sizes = new Sizes(path.substring(1, end), new SingleWriterHistogram(MAX_BYTES));
             hashes[slot] = hash;

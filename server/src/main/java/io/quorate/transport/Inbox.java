@@ -1,6 +1,7 @@
 package io.quorate.transport;
 
 import io.quorate.replica.Event;
+import java.util.ArrayDeque;
 import java.util.List;
 
 /// Receives the events from the network. Several event loops call it concurrently, so it may block only
@@ -10,6 +11,13 @@ public interface Inbox {
 
     /// Posts several events in order. The caller may reuse the list.
     default void post(List<Event> events) {
+        events.forEach(this::post);
+    }
+
+    /// Posts events of one connection in order. The inbox may keep the queue, so the caller must not use it again.
+    ///
+    /// @param events at least one
+    default void postTurn(ArrayDeque<Event.FromClient> events) {
         events.forEach(this::post);
     }
 

@@ -3,21 +3,33 @@ package io.quorate.transport;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 
-/// The event loops for the sockets of clients and learners. The replica runs on the first loop, as do all
-/// learner connections. So a message that arrives there is handled and answered in one iteration, without a
-/// thread switch.
+/// The event loops for the replica and for the sockets of clients and learners. The learners' connections are on
+/// the replica's loop, so an acknowledgement is counted without a thread switch.
+///
+/// On a small machine that loop serves clients too, and answers a request in the iteration that has read it. On a
+/// larger one it serves none: their sockets take most of a read's time, and only the replica cannot be spread over
+/// several threads.
 public final class SocketLoops implements AutoCloseable {
-    private final EventLoopGroup all;
-    private final EventLoop first;
+    /// With this many loops for clients, the replica has its own.
+    static final int MIN_LOOPS_FOR_OWN_REPLICA_LOOP = 3;
+
+    private final EventLoopGroup clients;
+
+    /// The same as {@link #clients} if the replica has no loop of its own.
+    private final EventLoopGroup replicaGroup;
+
+    private final EventLoop replica;
     private final ReplicaEventLoop replicaLoop;
 
+    /// @param threads the number of loops that serve clients
     public SocketLoops(int threads) {
-        all = EventLoops.named("sockets", threads);
-        first = (EventLoop) all.iterator().next();
-        replicaLoop = new ReplicaEventLoop(first);
+        clients = EventLoops.named("sockets", threads);
+        replicaGroup = threads < MIN_LOOPS_FOR_OWN_REPLICA_LOOP ? clients : EventLoops.named("replica", 1);
+        replica = (EventLoop) replicaGroup.iterator().next();
+        replicaLoop = new ReplicaEventLoop(replica);
     }
 
-    /// Uses half of the processors, from 1 to 8, and leaves the rest to other threads.
+    /// Serves clients with half of the processors, from 1 to 8, and leaves the rest to other threads.
     public static SocketLoops forThisMachine() {
         return new SocketLoops(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8));
     }
@@ -27,16 +39,17 @@ public final class SocketLoops implements AutoCloseable {
     }
 
     public EventLoopGroup forClients() {
-        return all;
+        return clients;
     }
 
     public EventLoop forLearners() {
-        return first;
+        return replica;
     }
 
     /// Runs the queued tasks, stops the threads, and waits until they have ended.
     @Override
     public void close() {
-        EventLoops.shutDown(all);
+        EventLoops.shutDown(replicaGroup);
+        EventLoops.shutDown(clients);
     }
 }

@@ -38,6 +38,7 @@ final class MergedPathStatsTest {
         for (int i = 0; i < 2 * NamespaceSizes.MAX_NAMESPACES; i++) {
             one.add("/" + i, 1);
         }
+        one.add("/199/uncounted", 1);
         one.add("/0", 1);
 
         assertThat(both.namespaces()).hasSize(NamespaceSizes.MAX_NAMESPACES);

@@ -138,7 +138,6 @@ public final class ClientCodec {
 
     public static void writeMessage(ServerMessage message, JuteWriter out) {
         switch (message) {
-            case ServerMessage.Handshake(ConnectResponse response) -> writeConnectResponse(response, out);
             case ServerMessage.Reply reply -> {
                 writeReplyHeader(reply.xid(), reply.zxid(), reply.error(), out);
                 // A SASL client reads a token from every reply, even from an error reply.
@@ -152,6 +151,7 @@ public final class ClientCodec {
                 out.writeInt(SYNC_CONNECTED);
                 out.writeString(path);
             }
+            case ServerMessage.Handshake(ConnectResponse response) -> writeConnectResponse(response, out);
         }
     }
 

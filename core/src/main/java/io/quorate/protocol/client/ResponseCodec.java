@@ -48,15 +48,15 @@ final class ResponseCodec {
 
     static void write(Response response, JuteWriter out) {
         switch (response) {
+            case Response.StatOnly(Stat stat) -> writeStat(stat, out);
+            case Response.Data(byte[] data, Stat stat) -> {
+                out.writeBuffer(data);
+                writeStat(stat, out);
+            }
             case Response.Empty ignored -> {}
             case Response.Path(String path) -> out.writeString(path);
             case Response.Created(String path, Stat stat) -> {
                 out.writeString(path);
-                writeStat(stat, out);
-            }
-            case Response.StatOnly(Stat stat) -> writeStat(stat, out);
-            case Response.Data(byte[] data, Stat stat) -> {
-                out.writeBuffer(data);
                 writeStat(stat, out);
             }
             case Response.AclAndStat(List<Acl> acl, Stat stat) -> {

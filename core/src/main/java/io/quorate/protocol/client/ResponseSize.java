@@ -15,13 +15,13 @@ public final class ResponseSize {
     public static long of(Response body) {
         return switch (body) {
             case Response.Data data -> ofData(data.data());
+            case Response.Brief ignored -> 0;
             case Response.Names names -> of(names.names());
             case Response.NamesAndStat names -> of(names.names());
             case Response.Listing listing -> of(listing);
             case Response.Multi(List<Response.Result> results) -> ofResults(results);
             case Response.MultiRead(List<Response.Result> results) -> ofResults(results);
             case Response.AclAndStat acl -> (long) acl.acl().size() * MESSAGE_BYTES;
-            case Response.Brief ignored -> 0;
         };
     }
 

@@ -39,7 +39,7 @@ final class AuditReporter {
 
     /// @param result the txn's result, or null if the request created no txn
     void onReply(Client client, Request request, ErrorCode error, @Nullable TxnResult result) {
-        if (isAudited(request.op())) {
+        if (level() != Audit.NOTHING && isAudited(request.op())) {
             List<String> users =
                     client.identities().stream().map(settings.auth()::userName).toList();
             outbox.emit(new Effect.RequestCompleted(client.session(), users, client.address(), request, error, result));
@@ -48,7 +48,7 @@ final class AuditReporter {
 
     private boolean isAudited(OpCode op) {
         return switch (op.kind()) {
-            case WRITE -> level() != Audit.NOTHING && op != OpCode.CLOSE_SESSION;
+            case WRITE -> op != OpCode.CLOSE_SESSION;
             case READ -> level() == Audit.READS_AS_WELL;
             case BARRIER, SESSION, INTERNAL -> false;
         };

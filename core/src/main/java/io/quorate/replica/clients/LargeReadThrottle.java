@@ -41,8 +41,8 @@ final class LargeReadThrottle {
     /// Queues the request if it must wait, and returns whether it did. Pings are never deferred, because clients
     /// use them to detect a dead server.
     boolean deferIfNeeded(Client client, int xid, Request request) {
-        ArrayDeque<DeferredRequest> queue = deferred.get(client);
-        if (request.op() == OpCode.PING || (queue == null && !lacksMemory(request))) {
+        ArrayDeque<DeferredRequest> queue = deferred.isEmpty() ? null : deferred.get(client);
+        if (queue == null ? !lacksMemory(request) : request.op() == OpCode.PING) {
             return false;
         }
         if (queue == null) {

@@ -320,34 +320,44 @@ public final class RequestPipeline {
             return;
         }
         Request request = hideUnsupported(received, upstream);
+        OpCode op = request.op();
+        if ((op == OpCode.AUTH || op == OpCode.SASL) && authenticates(client, xid, request)) {
+            return;
+        }
+        if (!authentication.checkAuthenticated(client, xid)) {
+            // The client was sent an error and disconnected.
+            return;
+        }
+        if (failsEagerAclCheck(client, request, upstream)) {
+            audit.onReply(client, request, ErrorCode.NO_AUTH, null);
+            clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
+            return;
+        }
+        boolean awaitsLeader = submit(client, xid, request, op, upstream);
+        if (awaitsLeader || !client.queue().isEmpty()) {
+            client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader, client.identities()));
+        } else {
+            replies.replyLocally(client, xid, request);
+        }
+    }
+
+    /// Handles credentials or a SASL token. Returns false for a throttled request, which has neither.
+    private boolean authenticates(Client client, int xid, Request request) {
         switch (request) {
             case Request.Auth auth -> {
                 if (!memory.refuses(client, auth)) {
                     authentication.authenticate(client, xid, auth);
                 }
             }
-            case Request.Malformed(OpCode op, String reason)
-            when op == OpCode.AUTH || op == OpCode.SASL ->
+            case Request.Sasl sasl -> authentication.onSaslToken(client, xid, sasl);
+            case Request.Malformed(OpCode op, String reason) ->
                 clients.closeConnection(
                         client, DisconnectReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, reason));
-            case Request.Sasl sasl -> authentication.onSaslToken(client, xid, sasl);
-            case Request ignored when !authentication.checkAuthenticated(client, xid) -> {
-                // The client was sent an error and disconnected.
-            }
-            case Request ignored
-            when failsEagerAclCheck(client, request, upstream) -> {
-                audit.onReply(client, request, ErrorCode.NO_AUTH, null);
-                clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
-            }
             default -> {
-                boolean awaitsLeader = submit(client, xid, request, upstream);
-                if (awaitsLeader || !client.queue().isEmpty()) {
-                    client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader, client.identities()));
-                } else {
-                    replies.replyLocally(client, xid, request);
-                }
+                return false;
             }
         }
+        return true;
     }
 
     public void onSaslEvaluated(Event.SaslEvaluated event) {
@@ -357,6 +367,9 @@ public final class RequestPipeline {
     /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the
     /// leader's support, because a leader without it would never reply.
     private Request hideUnsupported(Request received, Upstream leader) {
+        if (!received.op().isExtension() && !(received instanceof Request.Multi)) {
+            return received;
+        }
         boolean supported = settings.writes().extensions()
                 && (leader.supportsExtensions() || !Extensions.needsLeaderSupport(received));
         return supported ? received : Extensions.asUnsupported(received);
@@ -376,18 +389,17 @@ public final class RequestPipeline {
     /// Sends the request to the leader if local state cannot answer it.
     ///
     /// @return whether the reply must wait for the leader
-    private boolean submit(Client client, int xid, Request request, Upstream leader) {
+    private boolean submit(Client client, int xid, Request request, OpCode op, Upstream leader) {
         // Throttled and malformed requests are answered locally, except that a malformed multi consumes a zxid.
-        if (request instanceof Request.Throttled
-                || (request instanceof Request.Malformed && request.op() != OpCode.MULTI)) {
+        if (request instanceof Request.Throttled || (request instanceof Request.Malformed && op != OpCode.MULTI)) {
             return false;
         }
-        if (client.isReadOnly() && request.op() != OpCode.CLOSE_SESSION) {
+        if (client.isReadOnly() && op != OpCode.CLOSE_SESSION) {
             return false;
         }
-        return switch (request.op().kind()) {
+        return switch (op.kind()) {
             case WRITE -> {
-                if (request.op() == OpCode.CLOSE_SESSION && localSessions.contains(client.session())) {
+                if (op == OpCode.CLOSE_SESSION && localSessions.contains(client.session())) {
                     client.markClosing();
                     yield false;
                 }

@@ -12,8 +12,12 @@ import io.quorate.zab.election.ElectionOutput;
 public final class Outbox implements ElectionOutput {
     private Effects effects = new Effects();
 
+    @SuppressWarnings("ReferenceEquality") // only the same instance collects for the same caller
     public void collectInto(Effects target) {
-        effects = target;
+        if (effects != target) {
+            // For each event, the comparison is cheaper than the collector's write barrier.
+            effects = target;
+        }
     }
 
     public void emit(Effect effect) {

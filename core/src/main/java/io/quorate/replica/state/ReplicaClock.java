@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 public final class ReplicaClock {
     private final int tickMillis;
     private long nowNanos;
+    private long nowMillis;
     private long wallMillis;
 
     public ReplicaClock(int tickMillis, long startMillis) {
@@ -15,6 +16,7 @@ public final class ReplicaClock {
 
     public void set(long nowNanos, long wallMillis) {
         this.nowNanos = nowNanos;
+        nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
         this.wallMillis = wallMillis;
     }
 
@@ -24,7 +26,7 @@ public final class ReplicaClock {
     }
 
     public long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(nowNanos);
+        return nowMillis;
     }
 
     /// Unix time.

@@ -2,7 +2,6 @@ package io.quorate.runtime.loop;
 
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
-import io.quorate.replica.PendingQueue;
 import io.quorate.transport.Inbox;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ public final class EventInbox implements Inbox {
 
     /// The events per turn of a connection. The replies of a turn are sent together; with one event per turn,
     /// four pipelined requests would cost four socket writes.
-    static final int TURN_EVENTS = 8;
+    static final int TURN_EVENTS = 16;
 
     /// Producers block only this long, to avoid a deadlock: the consumer waits for an event loop when it opens
     /// or closes a port.
@@ -37,13 +36,14 @@ public final class EventInbox implements Inbox {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition notFull = lock.newCondition();
 
-    private List<Event> serverEvents = new ArrayList<>();
+    private ArrayList<Event> serverEvents = new ArrayList<>();
 
-    /// The queue of each connection. It exists until the last event, {@link Event.ClientDisconnected}, has been taken.
-    private final Map<ConnectionId, PendingQueue<Event>> connectionQueues = new HashMap<>();
+    /// The queues of the connections that have events. Most are taken over from {@link #postTurn}: the collector
+    /// makes it expensive to store each event in a long-lived queue.
+    private final Map<ConnectionId, ArrayDeque<Event.FromClient>> connectionQueues = new HashMap<>();
 
-    /// The non-empty connection queues, in round-robin order.
-    private final ArrayDeque<PendingQueue<Event>> readyQueues = new ArrayDeque<>();
+    /// The same queues, in round-robin order.
+    private final ArrayDeque<ArrayDeque<Event.FromClient>> readyQueues = new ArrayDeque<>();
 
     /// Callbacks to run when the last event of a connection has been taken.
     private final Map<ConnectionId, Runnable> afterLast = new HashMap<>();
@@ -105,6 +105,20 @@ public final class EventInbox implements Inbox {
     }
 
     @Override
+    public void postTurn(ArrayDeque<Event.FromClient> events) {
+        lock.lock();
+        try {
+            awaitCapacity();
+            if (!closed) {
+                addTurn(events);
+                wakeUpIfIdle();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
     public void postLast(Event.ClientDisconnected disconnected, Runnable onDrained) {
         lock.lock();
         try {
@@ -149,18 +163,25 @@ public final class EventInbox implements Inbox {
             return;
         }
         if (event instanceof Event.FromClient fromClient) {
-            PendingQueue<Event> queue =
-                    connectionQueues.computeIfAbsent(fromClient.connection(), ignored -> new PendingQueue<>());
-            if (queue.isEmpty()) {
-                readyQueues.add(queue);
-            }
-            queue.add(event);
-            clientEvents++;
+            ArrayDeque<Event.FromClient> turn = new ArrayDeque<>(1);
+            turn.add(fromClient);
+            addTurn(turn);
         } else {
             // SASL results also go here: their connection and its queue may already be gone.
             serverEvents.add(event);
         }
         wakeUpIfIdle();
+    }
+
+    private void addTurn(ArrayDeque<Event.FromClient> events) {
+        clientEvents += events.size();
+        ArrayDeque<Event.FromClient> earlier =
+                connectionQueues.putIfAbsent(events.element().connection(), events);
+        if (earlier == null) {
+            readyQueues.add(events);
+        } else {
+            earlier.addAll(events);
+        }
     }
 
     /// Takes the next batch. Must always be called by the same thread.
@@ -170,10 +191,11 @@ public final class EventInbox implements Inbox {
         lock.lock();
         try {
             consumer = Thread.currentThread();
-            List<Event> taken = serverEvents;
+            ArrayList<Event> taken = serverEvents;
             serverEvents = new ArrayList<>();
-            int max = taken.size() + maxClientEvents;
-            while (taken.size() < max && clientEvents > 0) {
+            int max = taken.size() + Math.min(maxClientEvents, clientEvents);
+            taken.ensureCapacity(max);
+            while (taken.size() < max) {
                 takeTurn(taken, Math.min(TURN_EVENTS, max - taken.size()));
             }
             notFull.signalAll();
@@ -184,19 +206,23 @@ public final class EventInbox implements Inbox {
     }
 
     private void takeTurn(List<Event> taken, int max) {
-        PendingQueue<Event> queue = readyQueues.remove();
-        for (int i = 0; i < max && !queue.isEmpty(); i++) {
-            taken.add(queue.remove());
-            clientEvents--;
-        }
+        ArrayDeque<Event.FromClient> queue = readyQueues.remove();
+        Event.FromClient last;
+        int count = 0;
+        do {
+            last = queue.remove();
+            taken.add(last);
+            count++;
+        } while (count < max && !queue.isEmpty());
+        clientEvents -= count;
         if (!queue.isEmpty()) {
             readyQueues.add(queue);
-        } else if (taken.getLast() instanceof Event.ClientDisconnected(ConnectionId connection)) {
-            connectionQueues.remove(connection);
-            Runnable after = afterLast.remove(connection);
-            if (after != null) {
-                after.run();
-            }
+            return;
+        }
+        connectionQueues.remove(last.connection());
+        Runnable after = last instanceof Event.ClientDisconnected ? afterLast.remove(last.connection()) : null;
+        if (after != null) {
+            after.run();
         }
     }
 

@@ -11,6 +11,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Status;
 import io.quorate.tree.Tree;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,10 @@ public final class ReplicaMetrics {
 
     private long timedSinceNanos;
 
-    /// The last txn of this batch that was passed to the log; null if there was none.
-    private @Nullable Zxid logged;
+    /// The zxid of the last txn that was passed to the log, and the number of such txns in this batch.
+    private long lastLogged;
+
+    private int loggedTxns;
 
     /// The notification that is being sent to watchers, and the number of its recipients so far.
     private ServerMessage.@Nullable Notification event;
@@ -133,10 +136,9 @@ public final class ReplicaMetrics {
 
     /// Records that a txn was passed to the log and, on a leader, proposed to the followers.
     void proposed(Zxid zxid) {
-        logged = zxid;
-        boolean leads = last != null && last.state() == ServerState.LEADING;
-        measurements.count(leads ? Metric.PROPOSAL_COUNT : Metric.LEARNER_PROPOSAL_RECEIVED_COUNT);
-        if (!leads) {
+        lastLogged = zxid.value();
+        loggedTxns++;
+        if (!leads()) {
             timed = null;
         } else if (timed == null) {
             timed = zxid;
@@ -144,20 +146,20 @@ public final class ReplicaMetrics {
         }
     }
 
+    private boolean leads() {
+        return last != null && last.state() == ServerState.LEADING;
+    }
+
     /// Records the size of a write as ZooKeeper does: the path plus the new data.
     void written(Txn txn) {
         switch (txn) {
-            case Txn.Create create -> written(create.path(), create.data());
             case Txn.SetData change -> written(change.path(), change.data());
+            case Txn.Create create -> written(create.path(), create.data());
             case Txn.Delete deletion -> written(deletion.path(), null);
+            case Txn.Multi multi -> writtenUnlessFailed(multi.txns());
             case Txn.CloseSession(var ephemerals) -> {
                 if (ephemerals != null) {
                     ephemerals.forEach(path -> written(path, null));
-                }
-            }
-            case Txn.Multi(var txns) -> {
-                if (txns.stream().noneMatch(Txn.Failed.class::isInstance)) {
-                    txns.forEach(this::written);
                 }
             }
             case Txn.SetAcl ignored -> {}
@@ -165,6 +167,15 @@ public final class ReplicaMetrics {
             case Txn.CreateSession ignored -> {}
             case Txn.Failed ignored -> {}
         }
+    }
+
+    private void writtenUnlessFailed(List<Txn> txns) {
+        for (Txn txn : txns) {
+            if (txn instanceof Txn.Failed) {
+                return;
+            }
+        }
+        txns.forEach(this::written);
     }
 
     private void written(String path, byte @Nullable [] data) {
@@ -198,9 +209,10 @@ public final class ReplicaMetrics {
         if (event != null) {
             finishEvent();
         }
-        if (logged != null) {
-            measurements.txnTimes().reached(Stage.LOGGED, logged.value());
-            logged = null;
+        if (loggedTxns > 0) {
+            measurements.count(leads() ? Metric.PROPOSAL_COUNT : Metric.LEARNER_PROPOSAL_RECEIVED_COUNT, loggedTxns);
+            measurements.txnTimes().reached(Stage.LOGGED, lastLogged);
+            loggedTxns = 0;
         }
     }
 

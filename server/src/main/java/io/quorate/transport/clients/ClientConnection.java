@@ -106,7 +106,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     ResponseBatch openBatch() {
         ResponseBatch open = batch;
         if (open == null) {
-            open = new ResponseBatch(this, System.nanoTime());
+            open = new ResponseBatch(this, System.nanoTime(), Math.min(traffic.outstanding(), TURN_REQUESTS));
             batch = open;
             listener.markPending(this);
         }
@@ -225,7 +225,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return false;
         }
         int dispatched = 0;
-        delivery.requestBatch().begin();
+        delivery.requestBatch().begin(listener.requestThrottle().isNearLimit(TURN_REQUESTS));
         try {
             while (dispatched < TURN_REQUESTS && mayDispatch() && dispatchOne()) {
                 dispatched++;
@@ -258,10 +258,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         cancelDeadline();
     }
 
-    /// Counts a request as in flight.
-    void onRequest(Request request, int xid, int bytes) {
-        traffic.onRequest(request, xid, bytes, delivery.requestBatch().atNanos());
-        listener.inFlight().incrementAndGet();
+    /// Records a request as outstanding. The caller adds it to the {@link RequestBatch}.
+    void onRequest(Request request, OpCode op, int xid, int bytes) {
+        traffic.onRequest(request, op, xid, bytes, delivery.requestBatch().atNanos());
         delivery.traffic().onRequest(bytes);
     }
 
@@ -318,15 +317,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (phase == Phase.CLOSING || !channel.isActive()) {
             return;
         }
-        for (ServerMessage message : delivered.messages()) {
-            if (outbox.isTooFarBehind(listener.settings().memory())) {
-                close(CloseReason.SLOW_READER, outbox.waitingBytes() + " bytes wait to be read");
-                return;
-            }
-            long bytes = Outbox.estimateBytes(message);
-            outbox.add(message, bytes);
-            onMessageQueued(message, bytes, delivered.openedNanos(), nowNanos);
+        if (!count(delivered, nowNanos)) {
+            close(CloseReason.SLOW_READER, outbox.waitingBytes() + " bytes wait to be read");
+            return;
         }
+        outbox.add(delivered.messages());
         DisconnectReason ending = delivered.closeReason();
         if (ending != null) {
             recordClose(CloseReason.of(ending), delivered.detail());
@@ -336,43 +331,52 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         listener.requestThrottle().wake();
     }
 
-    private void onMessageQueued(ServerMessage message, long bytes, long repliedNanos, long nowNanos) {
+    /// Counts the messages as sent and as unread. Stops, and returns false, if the client is too far behind.
+    private boolean count(ResponseBatch delivered, long nowNanos) {
+        TransportSettings.Memory memory = listener.settings().memory();
+        int outstanding = traffic.outstanding();
+        try {
+            for (ServerMessage message : delivered.messages()) {
+                if (outbox.isTooFarBehind(memory)) {
+                    return false;
+                }
+                onMessage(message, outbox.hold(message), delivered.openedNanos(), nowNanos);
+            }
+            return true;
+        } finally {
+            listener.inFlight().addAndGet(traffic.outstanding() - outstanding);
+            limits.endReplies();
+        }
+    }
+
+    private void onMessage(ServerMessage message, long bytes, long repliedNanos, long nowNanos) {
         switch (message) {
+            case ServerMessage.Reply reply -> {
+                limits.onReply(traffic.oldestBytes(), bytes);
+                onReply(reply, repliedNanos, nowNanos);
+            }
+            case ServerMessage.Notification ignored -> {
+                traffic.onNotification();
+                delivery.traffic().onNotification();
+            }
             case ServerMessage.Handshake(var response) -> {
                 session = response.session();
                 timeoutMillis = response.timeoutMillis();
                 if (phase == Phase.AWAITING_SESSION) {
                     phase = Phase.OPEN;
                 }
-                onReply(traffic.last().zxid(), new Response.Empty(), repliedNanos, nowNanos);
-            }
-            case ServerMessage.Reply reply -> {
-                limits.onReply(traffic.oldestBytes(), bytes);
-                countFailure(reply.error());
-                onReply(reply.zxid(), reply.body(), repliedNanos, nowNanos);
-            }
-            case ServerMessage.Notification ignored -> {
-                traffic.onNotification();
-                delivery.traffic().onNotification();
+                Zxid zxid = traffic.last().zxid();
+                onReply(new ServerMessage.Reply(0, zxid, ErrorCode.OK, new Response.Empty()), repliedNanos, nowNanos);
             }
         }
     }
 
-    /// Must run before the request counts as answered. A failed multi reports its errors in its results instead.
-    private void countFailure(ErrorCode error) {
+    private void onReply(ServerMessage.Reply reply, long repliedNanos, long nowNanos) {
         Request request = traffic.oldest();
-        if (error != ErrorCode.OK && request != null && request.op().kind() == OpCode.Kind.WRITE) {
-            delivery.traffic().failedWrite(request.op());
-        }
-    }
-
-    private void onReply(Zxid zxid, Response answer, long repliedNanos, long nowNanos) {
-        Request request = traffic.oldest();
+        Zxid zxid = reply.zxid();
         long nanos = traffic.onReply(zxid, nowNanos);
-        listener.inFlight().decrementAndGet();
         if (request != null) {
-            delivery.traffic().onReply(request.op(), nanos);
-            delivery.traffic().reads().count(request, answer);
+            delivery.traffic().onReply(request, reply, nanos);
             if (listener.slowRequests().isSlow(nanos)) {
                 listener.slowRequests()
                         .add(new SlowRequest(request, session, remote, zxid, nowNanos - nanos, repliedNanos, nowNanos));

@@ -36,6 +36,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The client port: accepts connections, passes requests to the replica, and sends its replies.
 ///
@@ -69,7 +70,10 @@ public final class ClientListener implements AutoCloseable {
     private final RequestReader requests = new RequestReader(this);
     private final AtomicLong waitingOutput = new AtomicLong();
 
-    private final ResponseDispatcher dispatcher = new ResponseDispatcher();
+    private final ResponseDispatcher dispatcher;
+
+    /// The connection of the last message since the last flush: most messages follow one for the same client.
+    private @Nullable ClientConnection lastRecipient;
 
     /// One for each event loop.
     private final IdentityHashMap<EventExecutor, ResponseDelivery> deliveries = new IdentityHashMap<>();
@@ -89,7 +93,8 @@ public final class ClientListener implements AutoCloseable {
         this.slowRequests = new SlowRequestLog(settings.slowMillis());
         this.handshakes = new HandshakeLimiter(settings.connectionThrottle());
         this.loops = loops.forClients();
-        this.loops.forEach(loop -> deliveries.put(loop, new ResponseDelivery((EventLoop) loop)));
+        this.loops.forEach(loop -> deliveries.put(loop, new ResponseDelivery((EventLoop) loop, inFlight)));
+        this.dispatcher = new ResponseDispatcher(deliveries.values());
         this.defaultPort = port(encryption);
     }
 
@@ -137,7 +142,11 @@ public final class ClientListener implements AutoCloseable {
 
     /// Queues `message` for the next `flush`, after all earlier messages. Does nothing if the connection is closed.
     public void send(ConnectionId connection, ServerMessage message) {
-        ClientConnection target = connections.get(connection);
+        ClientConnection target = lastRecipient;
+        if (target == null || target.id().value() != connection.value()) {
+            target = connections.get(connection);
+            lastRecipient = target;
+        }
         if (target != null) {
             target.openBatch().add(message);
         }
@@ -159,6 +168,7 @@ public final class ClientListener implements AutoCloseable {
     }
 
     void flush(long nowNanos) {
+        lastRecipient = null;
         dispatcher.send(inFlight.get(), nowNanos);
     }
 

@@ -44,6 +44,11 @@ final class ConnectionLimits {
     private int inFlight;
     private long overheadBytes;
 
+    /// The replies that {@link #endReplies} has not reported yet, and their size with that of their requests.
+    private int exchanges;
+
+    private long exchangedBytes;
+
     ConnectionLimits(RequestThrottle requestThrottle) {
         this.requestThrottle = requestThrottle;
     }
@@ -53,13 +58,15 @@ final class ConnectionLimits {
         if (queued) {
             return false;
         }
-        int limit = Math.clamp(
-                REPLY_WINDOW_BYTES / expectedReplyBytes,
-                1,
-                requestThrottle.limits().outstandingPerConnection());
         // Resume at half the limit, so that a busy connection does not toggle reading for each request.
-        throttled = throttled ? outstanding > limit / 2 : outstanding >= limit;
+        throttled = reachesLimit(throttled ? 2 * outstanding - 1 : outstanding);
         return !throttled && !(outstanding > 0 && requestThrottle.isBusy());
+    }
+
+    /// Whether this many requests leave no room for another. One request is always allowed.
+    private boolean reachesLimit(int requests) {
+        return requests >= requestThrottle.limits().outstandingPerConnection()
+                || (requests > 0 && (requests + 1L) * expectedReplyBytes > REPLY_WINDOW_BYTES);
     }
 
     /// @param whole whether the request has arrived completely
@@ -117,9 +124,18 @@ final class ConnectionLimits {
     /// A request of this length has been answered.
     void onReply(int length, long replyBytes) {
         expectedReplyBytes = Math.max(replyBytes, expectedReplyBytes - expectedReplyBytes / 8);
-        requestThrottle.recordExchange(length + replyBytes);
+        exchanges++;
+        exchangedBytes += length + replyBytes;
         requestThrottle.end(length);
         setInFlight(Math.max(0, inFlight - 1));
+    }
+
+    /// Reports the sizes of the replies since the last call. All event loops share the average, so it is updated
+    /// once for a batch.
+    void endReplies() {
+        requestThrottle.recordExchanges(exchanges, exchangedBytes);
+        exchanges = 0;
+        exchangedBytes = 0;
     }
 
     private void setInFlight(int requests) {

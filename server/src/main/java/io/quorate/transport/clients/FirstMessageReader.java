@@ -1,5 +1,6 @@
 package io.quorate.transport.clients;
 
+import io.quorate.model.OpCode;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
@@ -72,7 +73,7 @@ final class FirstMessageReader {
             return;
         }
         connection.awaitSession();
-        connection.onRequest(new Request.CreateSession(request.timeoutMillis()), 0, 0);
+        connection.onRequest(new Request.CreateSession(request.timeoutMillis()), OpCode.CREATE_SESSION, 0, 0);
         connection
                 .delivery()
                 .requestBatch()

@@ -1,6 +1,7 @@
 package io.quorate.transport.clients;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
@@ -9,12 +10,16 @@ import io.quorate.transport.clients.statistics.SizeStats;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes messages as frames; one instance per event loop. A notification for many watchers is a single
-/// object, and is encoded once per batch.
+/// Encodes messages as frames; one instance per event loop. Short frames are collected in an array, and copied to
+/// one buffer of the right size. A notification for many watchers is a single object, and is encoded once per batch.
 final class FrameWriter {
     /// The most bytes of one frame that are appended per call.
     private static final int PIECE_BYTES = 64 << 10;
 
+    /// Enough for the short frames of a turn, unless one is far longer than its estimate.
+    private static final int MAX_RETAINED_BYTES = 256 << 10;
+
+    private JuteWriter shortFrames = new JuteWriter();
     private FrameWindow window = new FrameWindow();
 
     /// The message that is in `window`.
@@ -25,19 +30,41 @@ final class FrameWriter {
 
     private final IdentityHashMap<ServerMessage.Notification, byte[]> notifications = new IdentityHashMap<>();
 
-    /// Appends a frame with its length prefix, or the next piece of a long frame. Only the message is kept
-    /// between two pieces, and is encoded again if necessary, so slow readers hold no copies.
+    void beginShortFrames() {
+        shortFrames.reset();
+    }
+
+    /// Adds a whole frame with its length prefix.
+    void addShortFrame(ServerMessage message) {
+        JuteWriter out = shortFrames;
+        if (message instanceof ServerMessage.Notification notification) {
+            byte[] body = notifications.computeIfAbsent(notification, FrameWriter::bytes);
+            out.writeBuffer(body);
+            notifiedBytes.add(body.length);
+        } else {
+            int begin = out.beginBuffer();
+            ClientCodec.writeMessage(message, out);
+            out.endBuffer(begin);
+            replySizes.add(out.size() - begin);
+        }
+    }
+
+    int shortFrameBytes() {
+        return shortFrames.size();
+    }
+
+    /// The frames that were added since {@link #beginShortFrames}.
+    ByteBuf shortFrames(ByteBufAllocator allocator) {
+        return allocator.ioBuffer(shortFrames.size()).writeBytes(shortFrames.buffer(), 0, shortFrames.size());
+    }
+
+    /// Appends the next piece of a long reply; the first has the length prefix. Only the message is kept between
+    /// two pieces, and is encoded again if necessary, so slow readers hold no copies.
     ///
     /// @param offset the result of the previous call for this message; 0 for the first call
     /// @return how many bytes of the message have been appended so far; 0 if it is complete
     @SuppressWarnings("ReferenceEquality") // comparing messages costs more than encoding again
     int append(ServerMessage message, int offset, ByteBuf out) {
-        if (message instanceof ServerMessage.Notification notification) {
-            byte[] body = notifications.computeIfAbsent(notification, FrameWriter::bytes);
-            out.writeInt(body.length).writeBytes(body);
-            notifiedBytes.add(body.length);
-            return 0;
-        }
         if (encoded != message || !window.contains(offset)) {
             encode(message, offset);
         }
@@ -68,7 +95,12 @@ final class FrameWriter {
 
     /// Releases the caches of the current batch.
     void endBatch() {
-        notifications.clear();
+        if (!notifications.isEmpty()) {
+            notifications.clear();
+        }
+        if (shortFrames.buffer().length > MAX_RETAINED_BYTES) {
+            shortFrames = new JuteWriter();
+        }
         if (window.isLong()) {
             window = new FrameWindow();
             encoded = null;

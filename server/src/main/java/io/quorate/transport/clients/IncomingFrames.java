@@ -68,8 +68,17 @@ final class IncomingFrames {
 
     /// Removes the next frame and copies it to the start of `target`.
     void take(int length, byte[] target) {
-        consume(LENGTH_BYTES, null);
-        consume(length, target);
+        ByteBuf first = pieces.element();
+        int frameBytes = LENGTH_BYTES + length;
+        if (first.readableBytes() > frameBytes) {
+            // The usual case for pipelined requests.
+            int at = first.readerIndex();
+            first.getBytes(at + LENGTH_BYTES, target, 0, length).readerIndex(at + frameBytes);
+            readableBytes -= frameBytes;
+        } else {
+            consume(LENGTH_BYTES, null);
+            consume(length, target);
+        }
     }
 
     private void consume(int length, byte @Nullable [] target) {

@@ -5,8 +5,9 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.SocketChannel;
 import io.quorate.protocol.client.ResponseSize;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.replica.PendingQueue;
+import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// The output that one client has not read yet. Messages are encoded only when the socket is writable. So
 /// neither slow readers nor huge replies fill the memory with frames, and one client does not delay the others
@@ -25,7 +26,8 @@ final class Outbox {
     /// The sum over all connections.
     private final AtomicLong total;
 
-    private final PendingQueue<ServerMessage> messages = new PendingQueue<>();
+    /// Null instead of empty. It is the queue of the oldest batch, which saves a copy of each message.
+    private @Nullable ArrayDeque<ServerMessage> messages;
 
     /// How many bytes of the first message have been written, if it is long.
     private int firstMessageOffset;
@@ -39,13 +41,24 @@ final class Outbox {
         this.total = total;
     }
 
-    void add(ServerMessage message, long bytes) {
-        messages.add(message);
+    /// Counts a message that is about to be added, and returns its size.
+    long hold(ServerMessage message) {
+        long bytes = estimateBytes(message);
         heldBytes += bytes;
+        return bytes;
+    }
+
+    /// Takes ownership of `more`, whose messages have been counted with {@link #hold}.
+    void add(ArrayDeque<ServerMessage> more) {
+        if (messages != null) {
+            messages.addAll(more);
+        } else if (!more.isEmpty()) {
+            messages = more;
+        }
     }
 
     boolean isEmpty() {
-        return messages.isEmpty();
+        return messages == null;
     }
 
     /// The size of the unread output, encoded or not.
@@ -65,42 +78,52 @@ final class Outbox {
     ///
     /// @return whether more could be written immediately
     boolean write(FrameWriter writer) {
-        if (writing || messages.isEmpty()) {
+        if (writing || messages == null) {
             // A flush can fire a writability event, which calls this method again.
             updateTotal();
             return false;
         }
         writing = true;
         int turn = 0;
-        while ((turn < TURN_BYTES || firstMessageOffset > 0) && !messages.isEmpty() && channel.isWritable()) {
-            ByteBuf out = channel.alloc().buffer();
-            try {
-                fill(out, writer);
-            } catch (RuntimeException | OutOfMemoryError e) {
-                out.release();
-                throw e;
+        while ((turn < TURN_BYTES || firstMessageOffset > 0) && messages != null && channel.isWritable()) {
+            ByteBuf out = encodeNext(messages, writer);
+            if (messages.isEmpty()) {
+                messages = null;
             }
             turn += out.readableBytes();
             var unused = channel.writeAndFlush(out);
         }
         writing = false;
         updateTotal();
-        return !messages.isEmpty() && channel.isWritable();
+        return messages != null && channel.isWritable();
     }
 
-    /// Stops at the end of a long frame, so that the connection can yield there.
-    private void fill(ByteBuf out, FrameWriter writer) {
-        boolean longFrameEnded = false;
-        while (!longFrameEnded && !messages.isEmpty() && out.readableBytes() < TURN_BYTES) {
-            ServerMessage first = messages.element();
-            int offset = firstMessageOffset;
-            firstMessageOffset = writer.append(first, offset, out);
-            if (firstMessageOffset == 0) {
-                messages.remove();
-                heldBytes -= estimateBytes(first);
-                longFrameEnded = offset > 0;
+    /// Returns the short messages at the head of the queue, up to about one turn, or the next piece of a long one.
+    private ByteBuf encodeNext(ArrayDeque<ServerMessage> queue, FrameWriter writer) {
+        writer.beginShortFrames();
+        while (!queue.isEmpty() && writer.shortFrameBytes() < TURN_BYTES) {
+            long bytes = estimateBytes(queue.element());
+            if (bytes > TURN_BYTES && queue.element() instanceof ServerMessage.Reply) {
+                break;
             }
+            writer.addShortFrame(queue.remove());
+            heldBytes -= bytes;
         }
+        return writer.shortFrameBytes() > 0 ? writer.shortFrames(channel.alloc()) : nextPiece(queue, writer);
+    }
+
+    private ByteBuf nextPiece(ArrayDeque<ServerMessage> queue, FrameWriter writer) {
+        ByteBuf out = channel.alloc().buffer();
+        try {
+            firstMessageOffset = writer.append(queue.element(), firstMessageOffset, out);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            out.release();
+            throw e;
+        }
+        if (firstMessageOffset == 0) {
+            heldBytes -= estimateBytes(queue.remove());
+        }
+        return out;
     }
 
     /// Updates this connection's share of the total over all connections.
@@ -114,20 +137,20 @@ final class Outbox {
 
     /// Discards the output of a closed connection.
     void discard() {
-        messages.clear();
+        messages = null;
         heldBytes = 0;
         total.addAndGet(-countedBytes);
         countedBytes = 0;
     }
 
     /// Estimates the memory that a message uses.
-    static long estimateBytes(ServerMessage message) {
+    private static long estimateBytes(ServerMessage message) {
         return MESSAGE_BYTES
                 + switch (message) {
-                    case ServerMessage.Handshake ignored -> 0;
+                    case ServerMessage.Reply reply -> ResponseSize.of(reply.body());
                     case ServerMessage.Notification notification ->
                         notification.path().length();
-                    case ServerMessage.Reply reply -> ResponseSize.of(reply.body());
+                    case ServerMessage.Handshake ignored -> 0;
                 };
     }
 }

@@ -3,22 +3,39 @@ package io.quorate.transport.clients;
 import io.quorate.protocol.JuteReader;
 import io.quorate.replica.Event;
 import io.quorate.transport.Inbox;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
-/// The requests that one connection passes to the replica in one turn. They share one timestamp and one post: a
-/// clock read and a lock for each would cost a tenth of a short request's time. One instance per event loop.
+/// The requests that one connection passes to the replica in one turn. They share one timestamp, one post
+/// and one update of the requests in flight: a clock read and a lock for each would cost a tenth of a short
+/// request's time. One instance per event loop.
 final class RequestBatch {
     /// Longer frames get their own array.
     private static final int MAX_RETAINED_BYTES = 256 << 10;
 
-    private final List<Event> events = new ArrayList<>();
+    /// The number of unanswered requests of all clients.
+    private final AtomicInteger inFlight;
+
+    /// Null until the turn has an event.
+    private @Nullable ArrayDeque<Event.FromClient> events;
+
     private long atNanos;
+    private boolean countsEach;
+
+    /// The requests of this turn that are not in {@link #inFlight} yet.
+    private int uncounted;
 
     /// Reused for each frame; the decoder copies the data that it keeps.
     private byte[] frame = new byte[4096];
 
-    void begin() {
+    RequestBatch(AtomicInteger inFlight) {
+        this.inFlight = inFlight;
+    }
+
+    /// @param nearLimit whether this turn may reach a limit on the requests in flight, so that each must count at once
+    void begin(boolean nearLimit) {
+        countsEach = nearLimit;
         atNanos = System.nanoTime();
     }
 
@@ -37,14 +54,26 @@ final class RequestBatch {
         return new JuteReader(target, 0, length);
     }
 
-    void add(Event event) {
+    /// Adds a request or a handshake, which is in flight from now on.
+    void add(Event.FromClient event) {
+        if (events == null) {
+            events = new ArrayDeque<>();
+        }
         events.add(event);
+        if (countsEach) {
+            inFlight.incrementAndGet();
+        } else {
+            uncounted++;
+        }
     }
 
     void dispatch(Inbox inbox) {
-        if (!events.isEmpty()) {
-            inbox.post(events);
-            events.clear();
+        ArrayDeque<Event.FromClient> turn = events;
+        if (turn != null) {
+            events = null;
+            inFlight.addAndGet(uncounted);
+            uncounted = 0;
+            inbox.postTurn(turn);
         }
     }
 }

@@ -50,7 +50,7 @@ final class RequestReader {
         }
         OpCode operation = request.request().op();
         boolean late = connection.limits().begin(length, operation);
-        connection.onRequest(request.request(), request.xid(), length);
+        connection.onRequest(request.request(), operation, request.xid(), length);
         Request effective = late ? new Request.Throttled(operation) : request.request();
         connection.delivery().requestBatch().add(new Event.ClientRequest(connection.id(), request.xid(), effective));
     }

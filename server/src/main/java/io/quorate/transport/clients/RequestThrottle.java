@@ -66,16 +66,25 @@ final class RequestThrottle {
     /// Whether connections with a request in flight must wait for its reply. That is so if the configured limit
     /// is exceeded, or if the actual or estimated size of the requests exceeds the memory limit.
     boolean isBusy() {
-        int outstanding = inFlight.get();
+        return isBusyWith(inFlight.get());
+    }
+
+    /// Whether `more` requests could reach a limit on the number of requests in flight. With the throttle they always
+    /// could, as other event loops add requests at the same time.
+    boolean isNearLimit(int more) {
+        return limits.throttle() > 0 || isBusyWith(inFlight.get() + more);
+    }
+
+    private boolean isBusyWith(int outstanding) {
         return outstanding > limits.outstanding()
                 || mediumBytes.get() > mediumLimit
                 || (outstanding > ALWAYS_ALLOWED_REQUESTS && outstanding * averageBytes > exchangesLimit);
     }
 
-    /// Records the size of a request plus its reply.
-    void recordExchange(long bytes) {
+    /// Records the total size of some requests and their replies.
+    void recordExchanges(int count, long bytes) {
         long average = averageBytes;
-        long next = average + (bytes - average) / AVERAGE_WINDOW;
+        long next = average + (bytes - count * average) / Math.max(AVERAGE_WINDOW, count);
         if (next != average) {
             averageBytes = next;
         }

@@ -2,8 +2,7 @@ package io.quorate.transport.clients;
 
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.DisconnectReason;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /// Messages that are sent together on one connection. The replica thread fills the batch, and then passes its
@@ -11,12 +10,13 @@ import org.jspecify.annotations.Nullable;
 final class ResponseBatch {
     private final ClientConnection connection;
     private final long openedNanos;
-    private final List<ServerMessage> messages = new ArrayList<>(2);
+    private final ArrayDeque<ServerMessage> messages;
     private @Nullable DisconnectReason closeReason;
     private String detail = "";
     private boolean onlyReplies = true;
 
-    ResponseBatch(ClientConnection connection, long openedNanos) {
+    ResponseBatch(ClientConnection connection, long openedNanos, int expectedMessages) {
+        this.messages = new ArrayDeque<>(Math.max(1, expectedMessages));
         this.connection = connection;
         this.openedNanos = openedNanos;
     }
@@ -51,7 +51,7 @@ final class ResponseBatch {
         return connection;
     }
 
-    List<ServerMessage> messages() {
+    ArrayDeque<ServerMessage> messages() {
         return messages;
     }
 

@@ -3,12 +3,12 @@ package io.quorate.transport.clients;
 import io.netty.channel.EventLoop;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.LoopTraffic;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Delivers the replica's messages to the connections of one event loop.
 ///
@@ -18,13 +18,18 @@ final class ResponseDelivery {
     private final EventLoop loop;
     private final FrameWriter writer = new FrameWriter();
     private final LoopTraffic traffic = new LoopTraffic();
-    private final RequestBatch requestBatch = new RequestBatch();
+    private final RequestBatch requestBatch;
     private final Queue<List<ResponseBatch>> batches = new ConcurrentLinkedQueue<>();
 
     /// Whether a delivery is scheduled on the loop.
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    ResponseDelivery(EventLoop loop) {
+    /// The batches for the next {@link #handOver}. Owned by the replica thread.
+    private List<ResponseBatch> outgoing = new ArrayList<>();
+
+    /// @param inFlight the number of unanswered requests of all clients
+    ResponseDelivery(EventLoop loop, AtomicInteger inFlight) {
+        this.requestBatch = new RequestBatch(inFlight);
         this.loop = loop;
     }
 
@@ -40,9 +45,18 @@ final class ResponseDelivery {
         return requestBatch;
     }
 
-    /// Hands over the messages of one flush. Called by the replica thread.
-    void add(List<ResponseBatch> batch) {
-        batches.add(batch);
+    /// Called by the replica thread.
+    void add(ResponseBatch batch) {
+        outgoing.add(batch);
+    }
+
+    /// Passes the added batches, if any, to the event loop. Called by the replica thread.
+    void handOver() {
+        if (outgoing.isEmpty()) {
+            return;
+        }
+        batches.add(outgoing);
+        outgoing = new ArrayList<>();
         if (scheduled.compareAndSet(false, true)) {
             EventLoops.execute(loop, this::deliver);
         }
@@ -61,7 +75,7 @@ final class ResponseDelivery {
     }
 
     private void deliverBatches() {
-        Set<ClientConnection> recipients = new LinkedHashSet<>();
+        List<ClientConnection> recipients = new ArrayList<>();
         for (List<ResponseBatch> batch = batches.poll(); batch != null; batch = batches.poll()) {
             // Read the clock for each batch: a newer batch may answer requests that arrived after the last reading.
             long now = System.nanoTime();
@@ -70,7 +84,10 @@ final class ResponseDelivery {
                 recipients.add(delivered.connection());
             }
         }
-        recipients.forEach(ClientConnection::proceed);
+        // A connection with several batches writes them all in its first call.
+        for (ClientConnection recipient : recipients) {
+            recipient.proceed();
+        }
         writer.endBatch();
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.transport.clients;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -16,12 +16,15 @@ final class ResponseDispatcher {
     /// Small compared with the latency at that load.
     private static final long MAX_DELAY_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
 
+    private final List<ResponseDelivery> deliveries;
     private List<ClientConnection> recipients = new ArrayList<>();
 
-    /// The batches that the current call sends, by event loop.
-    private final IdentityHashMap<ResponseDelivery, List<ResponseBatch>> batches = new IdentityHashMap<>();
-
     private long wakeAtNanos = Long.MAX_VALUE;
+
+    /// @param deliveries one for each event loop
+    ResponseDispatcher(Collection<ResponseDelivery> deliveries) {
+        this.deliveries = List.copyOf(deliveries);
+    }
 
     /// Registers a connection that has started a new batch.
     void add(ClientConnection connection) {
@@ -44,13 +47,13 @@ final class ResponseDispatcher {
                 waiting.add(connection);
                 wakeAtNanos = Math.min(wakeAtNanos, dueAtNanos);
             } else {
-                batches.computeIfAbsent(connection.delivery(), ignored -> new ArrayList<>())
-                        .add(connection.takeBatch());
+                connection.delivery().add(connection.takeBatch());
             }
         }
         recipients = waiting;
-        batches.forEach(ResponseDelivery::add);
-        batches.clear();
+        for (ResponseDelivery delivery : deliveries) {
+            delivery.handOver();
+        }
     }
 
     /// When {@link #send} must be called again; `Long.MAX_VALUE` if nothing is delayed.

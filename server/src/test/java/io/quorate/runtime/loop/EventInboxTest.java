@@ -8,6 +8,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ final class EventInboxTest {
         assertThat(inbox.take(10)).hasSize(10);
         inbox.post(request(QUIET, 1));
 
-        assertThat(inbox.take(10)).hasSize(10).contains(request(QUIET, 1));
+        assertThat(inbox.take(EventInbox.TURN_EVENTS + 1)).contains(request(QUIET, 1));
     }
 
     @Test
@@ -61,6 +62,17 @@ final class EventInboxTest {
             heard.addAll(some);
         }
         assertThat(heard).hasSize(41).containsSubsequence(said);
+    }
+
+    @Test
+    void aTurnFollowsTheQueuedEventsOfItsConnection() {
+        inbox.postTurn(new ArrayDeque<>(List.of(request(LOUD, 1), request(LOUD, 2))));
+        assertThat(inbox.take(1)).containsExactly(request(LOUD, 1));
+        inbox.postTurn(new ArrayDeque<>(List.of(request(QUIET, 1))));
+        inbox.postTurn(new ArrayDeque<>(List.of(request(LOUD, 3))));
+
+        assertThat(inbox.take(10)).containsExactly(request(LOUD, 2), request(LOUD, 3), request(QUIET, 1));
+        assertThat(inbox.hasMore()).isFalse();
     }
 
     @Test
@@ -153,7 +165,7 @@ final class EventInboxTest {
         assertThat(pace.events()).isEqualTo(BatchSizer.MAX_EVENTS);
     }
 
-    private static Event request(ConnectionId connection, int xid) {
+    private static Event.ClientRequest request(ConnectionId connection, int xid) {
         return new Event.ClientRequest(connection, xid, new Request.Bare(OpCode.PING));
     }
 }

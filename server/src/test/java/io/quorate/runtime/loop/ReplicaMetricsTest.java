@@ -77,11 +77,14 @@ final class ReplicaMetricsTest {
     void timesOneTxnAtATimeButCountsAll() {
         become(ServerState.LEADING, true, Zxid.startOf(1));
         replicaMetrics.proposed(Zxid.of(1, 1));
+        replicaMetrics.endBatch();
         pass(2);
         replicaMetrics.proposed(Zxid.of(1, 2));
+        replicaMetrics.endBatch();
         pass(3);
         become(ServerState.LEADING, true, Zxid.of(1, 2));
         replicaMetrics.proposed(Zxid.of(1, 3));
+        replicaMetrics.endBatch();
         pass(1);
         become(ServerState.LEADING, true, Zxid.of(1, 3));
         assertThat(measured.countOf(Metric.PROPOSAL_COUNT)).isEqualTo(3);
@@ -94,6 +97,7 @@ final class ReplicaMetricsTest {
     void aFollowersTxnsAreCountedAsSuch() {
         become(ServerState.FOLLOWING, true, Zxid.startOf(1));
         replicaMetrics.proposed(Zxid.of(1, 1));
+        replicaMetrics.endBatch();
         become(ServerState.FOLLOWING, true, Zxid.of(1, 1));
         assertThat(measured.countOf(Metric.LEARNER_PROPOSAL_RECEIVED_COUNT)).isEqualTo(1);
         assertThat(measured.countOf(Metric.LEARNER_COMMIT_RECEIVED_COUNT)).isEqualTo(1);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
@@ -13,6 +15,7 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.transport.RawClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -68,6 +71,24 @@ final class FrameWriterTest {
     @Test
     void shortFramesAreWrittenWhole() {
         assertWritten(1, reply(), reply(10, 0, 1000));
+    }
+
+    @Test
+    void theShortFramesOfATurnShareOneBuffer() {
+        var notification = new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5));
+        List<ServerMessage> messages = List.of(reply(10), notification, reply(), notification, reply(5000, 1));
+        writer.addShortFrame(reply(7));
+
+        writer.beginShortFrames();
+        messages.forEach(writer::addShortFrame);
+
+        ByteBuf out = writer.shortFrames(UnpooledByteBufAllocator.DEFAULT);
+        assertThat(ByteBufUtil.getBytes(out))
+                .isEqualTo(RawClient.concat(
+                        messages.stream().map(FrameWriterTest::whole).toArray(byte[][]::new)));
+        assertThat(writer.notifiedBytes()).isEqualTo(2L * (whole(notification).length - Integer.BYTES));
+        assertThat(writer.replySizes().sizes().last()).isEqualTo(whole(messages.getLast()).length - Integer.BYTES);
+        out.release();
     }
 
     @Test

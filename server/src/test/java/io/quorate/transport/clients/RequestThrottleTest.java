@@ -3,7 +3,9 @@ package io.quorate.transport.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// The limit on requests in flight depends on the memory that they and their replies use.
@@ -66,10 +68,33 @@ class RequestThrottleTest {
         assertLimit(requestThrottle(settings.withOutstandingLimits(1000, 10), 200), 10, 1);
     }
 
+    @Test
+    void aTurnThatCouldReachALimitIsNearIt() {
+        RequestThrottle requestThrottle = requestThrottle(settings.withOutstandingLimits(1000, 100), 200);
+        inFlight.set(90);
+
+        assertThat(requestThrottle.isNearLimit(10)).isFalse();
+        assertThat(requestThrottle.isNearLimit(11)).isTrue();
+        assertThat(requestThrottle(settings.withThrottle(10_000, 0), 200).isNearLimit(1))
+                .isTrue();
+    }
+
+    /// Before the first reply, 32 requests fill the window for replies.
+    @Test
+    void aConnectionPausesAtItsLimitAndResumesAtHalfOfIt() {
+        for (int limit : List.of(1, 5, 32)) {
+            var configured = settings.withOutstandingLimits(limit == 32 ? 1000 : limit, 1000);
+            ConnectionLimits connection = new ConnectionLimits(requestThrottle(configured, 200));
+
+            assertThat(IntStream.of(limit - 1, limit, limit / 2 + 1, limit / 2).mapToObj(connection::allowsMore))
+                    .containsExactly(true, false, false, true);
+        }
+    }
+
     private RequestThrottle requestThrottle(TransportSettings limits, long averageBytes) {
         RequestThrottle requestThrottle = new RequestThrottle(limits, inFlight);
         for (int i = 0; i < 2000; i++) {
-            requestThrottle.recordExchange(averageBytes);
+            requestThrottle.recordExchanges(1, averageBytes);
         }
         return requestThrottle;
     }

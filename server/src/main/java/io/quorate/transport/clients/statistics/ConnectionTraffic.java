@@ -31,24 +31,32 @@ public final class ConnectionTraffic {
     private final LatencyStats latencies = new LatencyStats();
     private @Nullable OpCode lastOp;
     private int lastXid;
-    private Zxid lastZxid = Zxid.ZERO;
+    private long lastZxid;
     private long lastAnsweredNanos;
     private long lastLatencyNanos;
 
     /// Records a decoded request as outstanding.
-    public void onRequest(Request request, int xid, int bytes, long nowNanos) {
+    public void onRequest(Request request, OpCode op, int xid, int bytes, long nowNanos) {
         received++;
-        lastOp = request.op();
+        if (lastOp != op) {
+            // The comparison is cheaper than the collector's write barrier.
+            lastOp = op;
+        }
         // Pings and the like have fixed negative xids, which ZooKeeper does not show.
         lastXid = xid < 0 ? lastXid : xid;
         if (outstanding == startedNanos.length) {
             grow();
         }
-        int last = (oldest + outstanding) % startedNanos.length;
+        int last = slot(outstanding);
         startedNanos[last] = nowNanos;
         sizes[last] = bytes;
         requests[last] = request;
         outstanding++;
+    }
+
+    /// The ring index of the request at this distance from the oldest. The ring's size is a power of two.
+    private int slot(int distance) {
+        return (oldest + distance) & (startedNanos.length - 1);
     }
 
     /// Counts a watch notification.
@@ -59,14 +67,14 @@ public final class ConnectionTraffic {
     /// Records the reply to the oldest outstanding request, and returns its latency in nanoseconds.
     public long onReply(Zxid zxid, long nowNanos) {
         sent++;
-        lastZxid = zxid;
+        lastZxid = zxid.value();
         lastAnsweredNanos = nowNanos;
         if (outstanding == 0) {
             return 0;
         }
         lastLatencyNanos = Math.max(0, nowNanos - startedNanos[oldest]);
         requests[oldest] = null;
-        oldest = (oldest + 1) % startedNanos.length;
+        oldest = slot(1);
         outstanding--;
         if (outstanding == 0 && startedNanos.length > KEPT_REQUESTS) {
             startedNanos = new long[1];
@@ -93,7 +101,7 @@ public final class ConnectionTraffic {
     public int[] outstandingBytes() {
         int[] each = new int[outstanding];
         for (int i = 0; i < outstanding; i++) {
-            each[i] = sizes[(oldest + i) % sizes.length];
+            each[i] = sizes[slot(i)];
         }
         return each;
     }
@@ -116,7 +124,11 @@ public final class ConnectionTraffic {
 
     public ConnectionTable.Last last() {
         return new ConnectionTable.Last(
-                lastOp, lastXid, lastZxid, lastAnsweredNanos, TimeUnit.NANOSECONDS.toMillis(lastLatencyNanos));
+                lastOp,
+                lastXid,
+                new Zxid(lastZxid),
+                lastAnsweredNanos,
+                TimeUnit.NANOSECONDS.toMillis(lastLatencyNanos));
     }
 
     /// Resets the statistics, but keeps the outstanding requests.
@@ -126,7 +138,7 @@ public final class ConnectionTraffic {
         latencies.reset();
         lastOp = null;
         lastXid = 0;
-        lastZxid = Zxid.ZERO;
+        lastZxid = 0;
         lastAnsweredNanos = 0;
         lastLatencyNanos = 0;
     }
@@ -136,8 +148,8 @@ public final class ConnectionTraffic {
         long[] larger = new long[startedNanos.length * 2];
         @Nullable Request[] largerRequests = new Request[requests.length * 2];
         for (int i = 0; i < outstanding; i++) {
-            larger[i] = startedNanos[(oldest + i) % startedNanos.length];
-            largerRequests[i] = requests[(oldest + i) % requests.length];
+            larger[i] = startedNanos[slot(i)];
+            largerRequests[i] = requests[slot(i)];
         }
         startedNanos = larger;
         requests = largerRequests;

@@ -3,13 +3,15 @@ package io.quorate.transport.clients.statistics;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.metrics.SingleWriterHistogram;
+import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 /// The traffic of one event loop, including closed connections. Each loop has its own instance, to avoid contention.
 public final class LoopTraffic {
@@ -40,14 +42,16 @@ public final class LoopTraffic {
         sent.add(1);
     }
 
-    public void onReply(OpCode op, long latencyNanos) {
+    public void onReply(Request request, ServerMessage.Reply reply, long latencyNanos) {
+        OpCode op = request.op();
         sent.add(1);
-        latency(op).add(TimeUnit.NANOSECONDS.toMicros(latencyNanos));
-    }
-
-    /// Counts a write that was answered with an error.
-    public void failedWrite(OpCode op) {
-        failed(op).add(1);
+        latency(op).add(latencyNanos / 1000);
+        if (op.kind() != OpCode.Kind.WRITE) {
+            reads.count(request, reply.body());
+        } else if (reply.error() != ErrorCode.OK) {
+            // A failed multi reports its errors in its results instead.
+            failed(op).add(1);
+        }
     }
 
     private SingleWriterCounter failed(OpCode op) {

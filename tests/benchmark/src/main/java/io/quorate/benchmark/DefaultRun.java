@@ -30,6 +30,10 @@ final class DefaultRun {
                 step("get-30x10", 5, 6),
                 step("get-1", 3, 2),
                 step("set-10k-10x10", 3, 3),
+                // Only Quorate, with the threads of a larger machine.
+                step("cores-set-30x10", 3, 3),
+                step("cores-get-30x10", 3, 6),
+                step("cores-ensemble-set-30x10-spread", 3, 8),
                 // New servers for each measurement.
                 step("start", 3, 1),
                 step("memory-empty", 3, 1),

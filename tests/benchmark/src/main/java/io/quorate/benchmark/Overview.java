@@ -150,6 +150,7 @@ final class Overview {
                 + section("Latency", """
                         One request at a time. At half load, 30 clients write at half of the slowest server's throughput.
                         """, table("median, ms", LATENCY), table("p99.9, ms", with(P999, LATENCY)))
+                + CoresTable.of(summary, origin)
                 + FailoverTable.of(summary, origin)
                 + section("Lock and registry", """
                         Our recipes on Quorate, and Curator on ZooKeeper; three servers. 100 contenders pass one lock on. In a registry of

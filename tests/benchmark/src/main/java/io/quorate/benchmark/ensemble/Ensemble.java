@@ -230,7 +230,11 @@ public final class Ensemble {
                     ? 0
                     : server.jvmMonitor().allocatedBytes();
         }
-        return new Usage(cpuNanos(), allocated, SystemCounters.writtenBytes(processes()), SystemCounters.flushes());
+        ThreadTimes leader = spec.processors() == 0
+                ? ThreadTimes.NONE
+                : ThreadTimes.of(at(leader()).process());
+        return new Usage(
+                cpuNanos(), allocated, SystemCounters.writtenBytes(processes()), SystemCounters.flushes(), leader);
     }
 
     /// The CPU time of all servers so far. Does not attach to their JVMs.

@@ -130,10 +130,15 @@ final class EnsembleLayout {
             }
         }
         files.write(files.directory().resolve("data"), lines);
+        var options = new ArrayList<String>();
         if (wan != null) {
             wan.writeHosts(files);
+            options.add(EmulatedWan.HOSTS_OPTION);
         }
-        add(files, clientPort, clients, wan == null ? List.of() : List.of(EmulatedWan.HOSTS_OPTION));
+        if (spec.processors() > 0) {
+            options.add("-XX:ActiveProcessorCount=" + spec.processors());
+        }
+        add(files, clientPort, clients, options);
     }
 
     private void add(ServerFiles files, int clientPort, Endpoint clients, List<String> options) throws IOException {

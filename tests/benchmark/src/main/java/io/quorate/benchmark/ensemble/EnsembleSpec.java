@@ -9,6 +9,7 @@ package io.quorate.benchmark.ensemble;
 /// @param distance the network between any two servers
 /// @param snapshots whether the servers take snapshots
 /// @param faultyDisks whether a server's disk can be made to hang
+/// @param processors the number of processors that the JVMs are told to have; 0: those of the machine
 public record EnsembleSpec(
         int servers,
         int observers,
@@ -16,7 +17,8 @@ public record EnsembleSpec(
         int znodes,
         Distance distance,
         boolean snapshots,
-        boolean faultyDisks) {
+        boolean faultyDisks,
+        int processors) {
     /// The default of Quorate's and ZooKeeper's start scripts.
     private static final int DEFAULT_HEAP_MEGABYTES = 1000;
 
@@ -33,22 +35,22 @@ public record EnsembleSpec(
     private static final Distance PROXIED = new Distance(0, 10_000);
 
     private static EnsembleSpec local(int servers) {
-        return new EnsembleSpec(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true, false);
+        return new EnsembleSpec(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true, false, 0);
     }
 
     /// Five servers.
     public static EnsembleSpec farApart(int observers, Distance distance) {
-        return new EnsembleSpec(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true, false);
+        return new EnsembleSpec(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true, false, 0);
     }
 
     public boolean isFarApart() {
         return !distance.equals(Distance.NONE);
     }
 
-    /// The prefix of workload names: empty, `ensemble-`, `far-80-`, `far-80-100mbit-`.
+    /// The prefix of workload names: empty, `ensemble-`, `cores-`, `far-80-`, `far-80-100mbit-`.
     public String prefix() {
         if (!isFarApart()) {
-            return servers == 1 ? "" : "ensemble-";
+            return (processors == 0 ? "" : "cores-") + (servers == 1 ? "" : "ensemble-");
         }
         int megabits = distance.megabitsPerSecond();
         return "far-" + distance.roundTripMillis() + "-" + (megabits == 0 ? "" : megabits + "mbit-");
@@ -58,25 +60,36 @@ public record EnsembleSpec(
     public EnsembleSpec sizedFor(int count) {
         int needed = (int) (((long) count * HEAP_BYTES_PER_ZNODE) >> 20);
         return new EnsembleSpec(
-                servers, observers, DEFAULT_HEAP_MEGABYTES + needed, count, distance, snapshots, faultyDisks);
+                servers,
+                observers,
+                DEFAULT_HEAP_MEGABYTES + needed,
+                count,
+                distance,
+                snapshots,
+                faultyDisks,
+                processors);
     }
 
     /// A copy with this many znodes and the same heap.
     public EnsembleSpec withZnodes(int count) {
-        return new EnsembleSpec(servers, observers, heapMegabytes, count, distance, snapshots, faultyDisks);
+        return new EnsembleSpec(servers, observers, heapMegabytes, count, distance, snapshots, faultyDisks, processors);
     }
 
     public EnsembleSpec withoutSnapshots() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, false, faultyDisks);
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, false, faultyDisks, processors);
     }
 
     /// A copy with proxies between the servers, which count or stop the traffic but do not delay it.
     public EnsembleSpec withProxies() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, PROXIED, snapshots, faultyDisks);
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, PROXIED, snapshots, faultyDisks, processors);
     }
 
     EnsembleSpec withFaultyDisks() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, snapshots, true);
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, snapshots, true, processors);
+    }
+
+    public EnsembleSpec withProcessors(int count) {
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, snapshots, faultyDisks, count);
     }
 
     @Override
@@ -84,6 +97,7 @@ public record EnsembleSpec(
         return (servers == 1 ? "one server" : servers + " servers")
                 + (observers == 0 ? "" : ", " + observers + " of them observers")
                 + (isFarApart() ? " with " + distance : "")
+                + (processors == 0 ? "" : " with the threads for " + processors + " processors")
                 + (znodes == 0 ? "" : String.format(", %,d znodes", znodes));
     }
 }

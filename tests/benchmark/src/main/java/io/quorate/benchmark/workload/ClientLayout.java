@@ -34,6 +34,11 @@ record ClientLayout(EnsembleSpec spec, int clients, int inFlight, Placement plac
         return new ClientLayout(spec.sizedFor(znodes), clients, inFlight, placement);
     }
 
+    /// A copy whose servers start the threads for this many processors.
+    ClientLayout withProcessors(int count) {
+        return new ClientLayout(spec.withProcessors(count), clients, inFlight, placement);
+    }
+
     static ClientLayout atLeader(int clients, int inFlight) {
         return new ClientLayout(EnsembleSpec.ENSEMBLE, clients, inFlight, Placement.LEADER);
     }

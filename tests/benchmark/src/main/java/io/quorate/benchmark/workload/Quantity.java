@@ -4,6 +4,10 @@ package io.quorate.benchmark.workload;
 public enum Quantity {
     OPERATIONS("ops/s", "Throughput, operations per second", true),
     SERVER_CPU("CPU us/op", "CPU time of all servers per operation, µs", false),
+    REPLICA_CPU("replica us/op", "CPU time of the leader's replica thread per operation, µs", false),
+    CLIENT_LOOPS_CPU("loops us/op", "CPU time of the leader's event loops for clients per operation, µs", false),
+    OTHER_THREADS_CPU(
+            "others us/op", "CPU time of the leader's other threads per operation, without the JIT, µs", false),
     CLIENT_CPU("client CPU us/op", "CPU time of the client library per operation, µs", false),
     P50("p50 ms", "Median latency, ms", false),
     /// Latency divided by the round-trip time between servers.

@@ -2,6 +2,7 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.ensemble.ThreadTimes;
 import io.quorate.benchmark.ensemble.Usage;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.Load;
@@ -53,12 +54,19 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
 
     @Override
     public boolean supports(ServerUnderTest candidate) {
+        if (measuresThreads()) {
+            return candidate instanceof ServerUnderTest.Quorate;
+        }
         return !(candidate instanceof ServerUnderTest.Floor) || !(layout.spec().isFarApart() || traffic.needsTree());
     }
 
     @Override
     public boolean supportsEtcd() {
-        return new EtcdSteadyLoad(traffic, layout).isPossible();
+        return !measuresThreads() && new EtcdSteadyLoad(traffic, layout).isPossible();
+    }
+
+    private boolean measuresThreads() {
+        return layout.spec().processors() > 0;
     }
 
     @Override
@@ -160,6 +168,12 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
         figures.put(Quantity.OPERATIONS, stats.operations() * 1e9 / stats.elapsedNanos());
         figures.put(Quantity.SERVER_CPU, used.cpuNanos() / 1e3 / operations);
+        ThreadTimes threads = used.leader();
+        if (threads.replicaNanos() > 0) {
+            figures.put(Quantity.REPLICA_CPU, threads.replicaNanos() / 1e3 / operations);
+            figures.put(Quantity.CLIENT_LOOPS_CPU, threads.clientLoopsNanos() / 1e3 / operations);
+            figures.put(Quantity.OTHER_THREADS_CPU, threads.otherNanos() / 1e3 / operations);
+        }
         figures.put(Quantity.ALLOCATED, used.allocatedBytes() / operations);
         figures.put(Quantity.WRITTEN, used.writtenBytes() / operations);
         figures.put(Quantity.FLUSHES, used.flushes() / operations);

@@ -41,6 +41,7 @@ public final class Workloads {
                         writes(),
                         others(),
                         ensemble(),
+                        cores(),
                         elections(),
                         Recipe.all(),
                         lifecycle(),
@@ -122,6 +123,15 @@ public final class Workloads {
                 new SteadyLoad(mixed(2), spread(30, 20), goals(5, 1 / 5.0)),
                 new FixedRateLoad(SET, atLeader(30, 20)),
                 new Idle());
+    }
+
+    /// With the threads of a larger machine, for the CPU time of each kind of thread.
+    private static List<Workload> cores() {
+        var one = standalone(30, 10).withProcessors(8);
+        return List.of(
+                new SteadyLoad(GET, one, Map.of()),
+                new SteadyLoad(SET, one, Map.of()),
+                new SteadyLoad(SET, spread(30, 10).withProcessors(8), Map.of()));
     }
 
     private static List<Workload> elections() {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// Collects the effects of one or more steps, in order.
 public final class Effects {
-    private final List<Effect> all = new ArrayList<>();
+    private List<Effect> all = new ArrayList<>();
 
     public void add(Effect effect) {
         all.add(effect);
@@ -13,8 +13,8 @@ public final class Effects {
 
     /// Returns the collected effects and empties this collection.
     public List<Effect> drain() {
-        List<Effect> drained = List.copyOf(all);
-        all.clear();
+        List<Effect> drained = all;
+        all = new ArrayList<>(drained.size());
         return drained;
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.peer.PacketReader;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -36,6 +37,7 @@ final class MeteredServer {
     private final Map<LinkId, Link> linksById = new HashMap<>();
     private final List<Event> events = new ArrayList<>();
     private final Effects effects = new Effects();
+    private final PacketReader packets = new PacketReader(JuteReader.MAX_BUFFER_BYTES);
     private final JuteWriter log = new JuteWriter();
     private @Nullable Zxid unflushed;
     private long allocatedBytes;
@@ -78,7 +80,7 @@ final class MeteredServer {
             replica.prefetch(events);
             // These loops use an index, as an iterator would be counted.
             for (int i = 0; i < events.size(); i++) {
-                replica.step(events.get(i), effects);
+                replica.step(events.get(i), i + 1 < events.size() ? events.get(i + 1) : null, effects);
             }
             events.clear();
             List<Effect> drained = effects.drain();
@@ -105,35 +107,18 @@ final class MeteredServer {
         }
     }
 
-    /// Like the transport, passes on only the last of consecutive ACKs.
     private void readPackets(Link link) {
-        JuteWriter input = link.input();
-        PeerMessage.Ack lastAck = null;
-        for (int offset = 0; offset < input.size(); ) {
-            int size = PeerCodec.sizeOfPacket(input.buffer(), offset, input.size() - offset);
-            JuteReader packet = new JuteReader(input.buffer(), offset, size);
-            offset += size;
-            if (link.toLeader()) {
-                events.add(new Event.FromLeader(link.id(), PeerCodec.readFromLeader(packet)));
-                continue;
-            }
-            PeerMessage.FromLearner message = PeerCodec.readFromLearner(packet);
-            if (message instanceof PeerMessage.Ack ack) {
-                lastAck = ack;
-            } else {
-                addAck(link, lastAck);
-                lastAck = null;
-                events.add(new Event.FromLearner(link.id(), message));
-            }
+        byte[] input = link.input().buffer();
+        int end = link.input().size();
+        for (int at = 0; at < end; at += packets.consumedBytes()) {
+            events.add(
+                    link.toLeader()
+                            ? new Event.FromLeader(
+                                    link.id(), Objects.requireNonNull(packets.readFromLeader(input, at, end - at)))
+                            : new Event.FromLearner(
+                                    link.id(), Objects.requireNonNull(packets.readFromLearner(input, at, end - at))));
         }
-        addAck(link, lastAck);
-        input.reset();
-    }
-
-    private void addAck(Link link, PeerMessage.@Nullable Ack ack) {
-        if (ack != null) {
-            events.add(new Event.FromLearner(link.id(), ack));
-        }
+        link.input().reset();
     }
 
     private void readRequests(Connection connection) {

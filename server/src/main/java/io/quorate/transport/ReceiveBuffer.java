@@ -7,7 +7,8 @@ import java.util.Arrays;
 /// A peer's received bytes that have not been decoded yet, in one array. The decoder rejects oversized
 /// messages, so the array grows to at most the longest message plus one read.
 public final class ReceiveBuffer {
-    private static final int MAX_RETAINED_BYTES = 64 << 10;
+    /// Room for the longest read of a socket, and the incomplete message before it.
+    private static final int MAX_RETAINED_BYTES = 256 << 10;
 
     private byte[] bytes = new byte[4096];
     private int start;

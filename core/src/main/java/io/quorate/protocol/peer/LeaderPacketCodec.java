@@ -174,15 +174,20 @@ final class LeaderPacketCodec {
     }
 
     private static LoggedTxn readTxn(Packet packet) {
-        LoggedTxn txn = TxnCodec.decode(packet.requireData().readRest());
-        if (!txn.zxid().equals(packet.zxid())) {
-            throw new MalformedException("packet of type " + packet.type() + " for zxid " + packet.zxid()
+        return readTxn(
+                packet.type(), packet.zxid().value(), packet.requireData().readRest());
+    }
+
+    static LoggedTxn readTxn(int type, long zxid, byte[] encoded) {
+        LoggedTxn txn = TxnCodec.decode(encoded);
+        if (txn.zxid().value() != zxid) {
+            throw new MalformedException("packet of type " + type + " for zxid " + new Zxid(zxid)
                     + " contains a txn with zxid " + txn.zxid() + "; expected the same");
         }
         return txn;
     }
 
-    private static void writeTxn(int type, LoggedTxn txn, JuteWriter out) {
+    static void writeTxn(int type, LoggedTxn txn, JuteWriter out) {
         writeTxn(type, txn.zxid(), txn.encoded(), out);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.protocol.peer;
 
+import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
@@ -45,7 +46,7 @@ final class LearnerPacketCodec {
             case Packet.ACK -> new PeerMessage.Ack(packet.zxid());
             case Packet.PING -> new PeerMessage.LearnerPing(packet.zxid(), readTouched(packet));
             case Packet.REVALIDATE -> readRevalidate(packet.requireData());
-            case Packet.REQUEST -> readForward(packet);
+            case Packet.REQUEST -> readForward(packet.requireData(), packet.identities());
             case Packet.HANDOVERREQUEST ->
                 new PeerMessage.HandOverRequest(
                         new ServerId(packet.requireData().readLong()));
@@ -147,12 +148,11 @@ final class LearnerPacketCodec {
     }
 
     /// A malformed client request causes an error reply to the client. It must not disconnect the learner.
-    private static PeerMessage.FromLearner readForward(Packet packet) {
-        JuteReader data = packet.requireData();
+    static PeerMessage.FromLearner readForward(JuteReader data, List<Identity> identities) {
         SessionId session = new SessionId(data.readLong());
         int cxid = data.readInt();
         int type = data.readInt();
-        return new PeerMessage.Forward(session, cxid, readRequest(type, data), packet.identities());
+        return new PeerMessage.Forward(session, cxid, readRequest(type, data), identities);
     }
 
     /// ZooKeeper before 3.9.6 forwards any client request, including operations that only the leader may
@@ -169,7 +169,7 @@ final class LearnerPacketCodec {
         }
     }
 
-    private static void writeForward(PeerMessage.Forward forward, JuteWriter out) {
+    static void writeForward(PeerMessage.Forward forward, JuteWriter out) {
         int begin = Packet.beginData(Packet.REQUEST, Packet.NO_ZXID, out);
         out.writeLong(forward.session().value());
         // Xid, type and body have the same format as on a client connection.

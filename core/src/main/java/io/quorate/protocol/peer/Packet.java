@@ -75,8 +75,8 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     static void write(int type, Zxid zxid, JuteWriter out) {
         out.writeInt(type);
         out.writeLong(zxid.value());
-        out.writeBuffer(null);
-        out.writeInt(-1);
+        // Null data and null identities.
+        out.writeLong(-1);
     }
 
     /// Writes the start of a packet, up to its data.
@@ -93,8 +93,8 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     static void endData(int begin, List<Identity> identities, JuteWriter out) {
         out.endBuffer(begin);
         out.writeInt(identities.isEmpty() ? -1 : identities.size());
-        for (Identity identity : identities) {
-            AclCodec.writeIdentity(identity, out);
+        for (int i = 0; i < identities.size(); i++) {
+            AclCodec.writeIdentity(identities.get(i), out);
         }
     }
 

@@ -47,7 +47,22 @@ public final class PeerCodec {
     }
 
     /// Appends one packet.
+    @SuppressWarnings("IfChainToSwitch") // the packets of a write must not pay for a call of the general switch
     public static void write(PeerMessage message, JuteWriter out) {
+        if (message instanceof PeerMessage.Commit commit) {
+            Packet.write(Packet.COMMIT, commit.zxid(), out);
+        } else if (message instanceof PeerMessage.Ack ack) {
+            Packet.write(Packet.ACK, ack.zxid(), out);
+        } else if (message instanceof PeerMessage.Proposal proposal) {
+            LeaderPacketCodec.writeTxn(Packet.PROPOSAL, proposal.txn(), out);
+        } else if (message instanceof PeerMessage.Forward forward) {
+            LearnerPacketCodec.writeForward(forward, out);
+        } else {
+            writeAny(message, out);
+        }
+    }
+
+    private static void writeAny(PeerMessage message, JuteWriter out) {
         switch (message) {
             case PeerMessage.FromLeader fromLeader -> LeaderPacketCodec.write(fromLeader, out);
             case PeerMessage.FromLearner fromLearner -> LearnerPacketCodec.write(fromLearner, out);

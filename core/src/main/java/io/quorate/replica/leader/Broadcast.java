@@ -72,6 +72,7 @@ public final class Broadcast implements Upstream {
     private Zxid nextZxid = Zxid.ZERO;
     private long pingAtNanos;
     private boolean evenPing;
+    private boolean learnersChanged = true;
     private long graceUntilNanos = Long.MIN_VALUE;
     private @Nullable Sentence failure;
 
@@ -188,7 +189,10 @@ public final class Broadcast implements Upstream {
     }
 
     private Txn prepare(PendingWrite write) {
-        peerTxnLimits.setFollowers(followers());
+        if (learnersChanged) {
+            learnersChanged = false;
+            peerTxnLimits.setFollowers(followers());
+        }
         WriteContext writeContext = new WriteContext(
                 history.preparedTree(),
                 clock.wallMillis(),
@@ -213,6 +217,11 @@ public final class Broadcast implements Upstream {
                     write.session(), writeContext.maxTxnBytes(), peerTxnLimits.limitingServer()));
         }
         return txn;
+    }
+
+    /// A learner has named itself, or has left.
+    public void onLearnersChanged() {
+        learnersChanged = true;
     }
 
     /// The connected followers. Observers are excluded, because they may be backups, which accept every txn.
@@ -259,11 +268,6 @@ public final class Broadcast implements Upstream {
 
     // ---- commits and sync confirmations
 
-    /// Whether `commit` and `confirmSyncs` have nothing to do until the next peer, disk or timer event.
-    public boolean isIdle() {
-        return failure == null && !pendingSyncs.hasPending();
-    }
-
     /// Commits the proposals that have a quorum, applies the durable ones, and sends their replies.
     public void commit() {
         proposals.commitAcknowledged(this::beforeCommit);
@@ -274,12 +278,16 @@ public final class Broadcast implements Upstream {
 
     private void beforeCommit(Zxid next) {
         forwardedRevalidations.runBefore(next);
-        sendSyncReplies(pendingSyncs.completeForwardedBefore(next));
+        if (pendingSyncs.hasPending()) {
+            sendSyncReplies(pendingSyncs.completeForwardedBefore(next));
+        }
     }
 
     private void beforeApplying(Zxid next) {
         localRevalidations.runBefore(next);
-        pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(next));
+        if (pendingSyncs.hasPending()) {
+            pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(next));
+        }
     }
 
     /// Starts a ping round for unconfirmed syncs, then answers the completed syncs. The round starts first

@@ -193,7 +193,7 @@ public final class ObserverMaster {
     }
 
     public void onApplied(LoggedTxn txn) {
-        ServerId newLeader = designatedLeaders.remove(txn.zxid());
+        ServerId newLeader = designatedLeaders.isEmpty() ? null : designatedLeaders.remove(txn.zxid());
         if (txn.txn() instanceof Txn.CloseSession) {
             leader.onSessionClosed(txn.header().session());
         }
@@ -236,7 +236,8 @@ public final class ObserverMaster {
 
     /// Completes one sync for each entry of `origins`.
     public void completeSyncs(List<LinkId> origins) {
-        for (LinkId origin : origins) {
+        for (int i = 0; i < origins.size(); i++) {
+            LinkId origin = origins.get(i);
             if (origin.equals(RequestForwarding.LOCAL)) {
                 pipeline.onSyncsCompleted(1);
             } else {

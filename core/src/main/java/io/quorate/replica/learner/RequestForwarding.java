@@ -150,6 +150,9 @@ public final class RequestForwarding implements Upstream {
 
     /// Removes the syncs that are complete once `applied` is applied, and returns their origins in order.
     public List<LinkId> completeSyncs(Zxid applied) {
+        if (answeredSyncs.isEmpty()) {
+            return List.of();
+        }
         List<LinkId> done = new ArrayList<>();
         while (!answeredSyncs.isEmpty() && answeredSyncs.getFirst().committed().isAtMost(applied)) {
             done.add(answeredSyncs.removeFirst().origin());
@@ -159,6 +162,9 @@ public final class RequestForwarding implements Upstream {
 
     /// Removes the syncs that must complete before `next` is applied, and returns their origins in order.
     public List<LinkId> completeSyncsBefore(Zxid next) {
+        if (answeredSyncs.isEmpty()) {
+            return List.of();
+        }
         List<LinkId> done = new ArrayList<>();
         while (!answeredSyncs.isEmpty() && next.isAfter(answeredSyncs.getFirst().committed())) {
             done.add(answeredSyncs.removeFirst().origin());

@@ -193,9 +193,35 @@ public final class Following implements Role {
                 // The replica has already handled it.
             }
         }
-        if (!(event instanceof Event.FromLeader fromLeader && fromLeader.message() instanceof PeerMessage.Proposal)) {
-            // Skipped for a proposal, which can be neither acknowledged nor applied until it is flushed.
-            advance();
+        return advance();
+    }
+
+    @Override
+    public boolean handleRoutine(Event event) {
+        if (successor != null || !(event instanceof Event.FromLeader packet && link.hasId(packet.link()))) {
+            return false;
+        }
+        if (failure != null) {
+            // An earlier packet of this run has ended the role.
+            return true;
+        }
+        if (packet.message() instanceof PeerMessage.Commit commit) {
+            onCommit(commit.zxid());
+        } else if (packet.message() instanceof PeerMessage.Proposal proposal) {
+            onProposal(proposal.txn());
+        } else if (packet.message() instanceof PeerMessage.Inform inform) {
+            onInform(inform.txn());
+        } else {
+            return false;
+        }
+        link.onActivity();
+        return true;
+    }
+
+    @Override
+    public Role advance() {
+        if (failure == null) {
+            applyAndAcknowledge();
         }
         if (handedOverTo != null) {
             return Looking.afterHandOver(context, pipeline, handedOverTo);
@@ -527,10 +553,7 @@ public final class Following implements Role {
 
     // ---- work that any event may enable
 
-    private void advance() {
-        if (failure != null) {
-            return;
-        }
+    private void applyAndAcknowledge() {
         if (phase == Phase.SAVING_HISTORY && !epochSaveIssued && history.isDurable(initialHistory)) {
             epochSaveIssued = true;
             history.saveEpochs(Math.max(epoch, history.acceptedEpoch()), epoch);

@@ -155,12 +155,6 @@ public final class Leading implements Role {
                     failure = electors.onNotification(from, notification, phase == Phase.DISCOVERY);
                 }
             }
-            case Event.ClientRequest ignored -> {
-                if (phase == Phase.BROADCAST && broadcast.isIdle()) {
-                    // Fast path for the most frequent event: it cannot enable a commit or complete a sync.
-                    return this;
-                }
-            }
             case Event.SnapshotInstalled ignored -> {
                 if (isRestoring) {
                     failure = Sentence.of("a snapshot was restored, which needs a new epoch");
@@ -176,7 +170,21 @@ public final class Leading implements Role {
         return advance();
     }
 
-    private Role advance() {
+    @Override
+    public boolean handleRoutine(Event event) {
+        if (!(event instanceof Event.FromLearner packet && packet.message() instanceof PeerMessage.Forward forward)) {
+            return false;
+        }
+        Learner learner = learners.get(packet.link());
+        if (learner != null) {
+            learner.onPacket(clock.nowNanos());
+            broadcast.onForwardedRequest(learner, forward);
+        }
+        return true;
+    }
+
+    @Override
+    public Role advance() {
         if (awaitsQuorumContact && !isRestoring && hasRecentQuorumContact()) {
             awaitsQuorumContact = false;
             pipeline.open(broadcast);
@@ -258,6 +266,7 @@ public final class Leading implements Role {
                 .toList()
                 .forEach(this::drop);
         learner.onLearnerInfo(info);
+        broadcast.onLearnersChanged();
         if (!admissions.defer(learner, info)) {
             admit(learner, info);
         } else if (phase != Phase.BROADCAST && discovery.reliesOn(info.server())) {
@@ -535,6 +544,7 @@ public final class Leading implements Role {
         Learner learner = learners.remove(link);
         if (learner != null && learner.server() != null) {
             proposals.removeAcksOf(learner.server());
+            broadcast.onLearnersChanged();
             if (phase == Phase.BROADCAST) {
                 heartbeats.updateInSync();
             } else {

@@ -129,7 +129,8 @@ public final class Looking implements Role {
         return hasStalled && !electionStarted;
     }
 
-    private Role advance() {
+    @Override
+    public Role advance() {
         hasStalled |= context.disk().isTooSlowToLead();
         if (pipeline.isHolding() && (context.disk().isStalled() || context.needsSnapshot() || !context.mayVote())) {
             // This server will not be back soon, or its clients have seen a wrong state.

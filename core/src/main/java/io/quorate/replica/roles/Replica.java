@@ -111,17 +111,45 @@ public final class Replica {
 
     /// Processes one event and appends its effects to `effects`. The caller must execute them in order.
     public void step(Event event, Effects effects) {
+        step(event, null, effects);
+    }
+
+    /// Like {@link #step(Event, Effects)}, for an event of a batch. A run of requests or packets is cheaper this way:
+    /// txns are committed, applied and acknowledged only at its end.
+    ///
+    /// @param next the event that the caller must pass next; null at the end of the batch
+    public void step(Event event, @Nullable Event next, Effects effects) {
         outbox.collectInto(effects);
-        handleInEveryRole(event);
-        context.disk().check();
-        transitionTo(role.step(event));
+        if (!handleRoutine(event)) {
+            handleInEveryRole(event);
+            context.disk().check();
+            finishStep(role.step(event));
+        } else if (next == null || next.getClass() != event.getClass()) {
+            context.disk().check();
+            finishStep(role.advance());
+        }
+    }
+
+    private boolean handleRoutine(Event event) {
+        if (!role.isBroadcasting()) {
+            return false;
+        }
+        if (event instanceof Event.ClientRequest request) {
+            pipeline.onRequest(request.connection(), request.xid(), request.request());
+            return true;
+        }
+        return role.handleRoutine(event);
+    }
+
+    private void finishStep(Role next) {
+        transitionTo(next);
         context.disk().check();
         if (role.isBroadcasting()) {
             context.standing().announceNews();
             reportRestoreResult();
             Tree tree = history.tree();
             if (snapshotSchedule.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
-                effects.add(new Effect.TakeSnapshot(tree));
+                outbox.emit(new Effect.TakeSnapshot(tree));
             }
         }
     }

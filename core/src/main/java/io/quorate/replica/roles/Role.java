@@ -15,6 +15,19 @@ public sealed interface Role permits Looking, ReadOnly, Leading, Following {
     /// Handles an event. Returns the next role, or this one to stay in it.
     Role step(Event event);
 
+    /// Handles `event` if it is one of the packets that each write causes in the broadcast phase. Unlike {@link #step},
+    /// this leaves the work that it enables to {@link #advance}, which does it once for many packets.
+    ///
+    /// @return false if the event must be passed to {@link #step}
+    default boolean handleRoutine(Event event) {
+        return false;
+    }
+
+    /// Does the work that the events so far have enabled. Returns the next role, or this one to stay in it.
+    default Role advance() {
+        return this;
+    }
+
     /// Ends the role, closes its links, and holds or closes the client connections.
     void leave();
 

@@ -2,6 +2,7 @@ package io.quorate.runtime.loop;
 
 import io.quorate.model.Invariant;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.clients.ClientPortBinding;
 import io.quorate.runtime.clients.SaslExchanges;
@@ -62,34 +63,60 @@ public final class EffectExecutor {
     /// Messages to clients and peers are flushed together at the end.
     ///
     /// @param mayFlushInline whether an inline flush would delay at most one client
+    @SuppressWarnings("IfChainToSwitch") // the effects of reads and writes must not pay for the general switch
     void execute(List<Effect> effects, boolean mayFlushInline) {
-        for (Effect effect : effects) {
-            execute(effect);
+        for (int i = 0; i < effects.size(); i++) {
+            Effect effect = effects.get(i);
+            if (effect instanceof Effect.SendToClient send) {
+                execute(send);
+            } else if (effect instanceof Effect.SendToPeer send) {
+                execute(send);
+            } else if (effect instanceof Effect.Append append) {
+                execute(append);
+            } else {
+                execute(effect);
+            }
         }
         metrics.endBatch();
         boolean inline = mayFlushInline && storage.canExecuteInline(storageCommands);
         if (!inline) {
             storage.add(storageCommands);
         }
-        clients.flush();
         if (peers != null) {
+            // Peers first: they work on their packets while the replies are written.
             peers.quorum().flush();
             peers.quorum().pauseReading(!storage.hasRoom());
         }
+        clients.flush();
         if (inline) {
             stats.diskCondition().flushOnLoop(() -> storage.executeInline(storageCommands));
         }
         storageCommands.clear();
     }
 
+    private void execute(Effect.SendToClient send) {
+        if (send.message() instanceof ServerMessage.Notification notification) {
+            metrics.notified(notification);
+        }
+        clients.send(send.connection(), send.message());
+    }
+
+    private void execute(Effect.SendToPeer send) {
+        metrics.sent(send.message());
+        peers(send).quorum().send(send.link(), send.message());
+    }
+
+    private void execute(Effect.Append append) {
+        LoggedTxn txn = append.txn();
+        stats.recordLoggedTxn(txn.encoded().length);
+        metrics.proposed(txn.zxid());
+        metrics.written(txn.txn());
+        storageCommands.add(append);
+    }
+
     private void execute(Effect effect) {
         switch (effect) {
-            case Effect.SendToClient(var connection, var message) -> {
-                if (message instanceof ServerMessage.Notification notification) {
-                    metrics.notified(notification);
-                }
-                clients.send(connection, message);
-            }
+            case Effect.SendToClient send -> execute(send);
             case Effect.CloseConnection(var connection, var reason, var detail) ->
                 clients.closeConnection(connection, reason, detail);
 
@@ -102,16 +129,14 @@ public final class EffectExecutor {
             case Effect.AcceptLearners(boolean open) -> peers(effect).quorum().acceptLearners(open);
             case Effect.ConnectToObserverMaster connect -> peers(effect).connect(connect);
             case Effect.AcceptObservers(boolean open) -> peers(effect).quorum().acceptObservers(open);
-            case Effect.SendToPeer(var link, var message) -> {
-                metrics.sent(message);
-                peers(effect).quorum().send(link, message);
-            }
+            case Effect.SendToPeer send -> execute(send);
             case Effect.SendSnapshot(var link, var tree, var alreadyReceived) ->
                 peers(effect).quorum().sendSnapshot(link, tree, alreadyReceived);
             case Effect.SearchLog search -> peers(effect).searchLog(search);
             case Effect.SendLog missed -> peers(effect).send(missed);
             case Effect.CloseLink(var link) -> peers(effect).quorum().drop(link);
 
+            case Effect.Append append -> execute(append);
             case Effect.StorageCommand command -> {
                 if (command instanceof Effect.SaveConfigurations(var configurations)) {
                     peers(effect).onReconfigured(configurations);
@@ -119,11 +144,6 @@ public final class EffectExecutor {
                 }
                 if (command instanceof Effect.SaveRoster(var roster)) {
                     stats.setLastBackupMillis(roster.lastBackupMillis());
-                }
-                if (command instanceof Effect.Append(var txn)) {
-                    stats.recordLoggedTxn(txn.encoded().length);
-                    metrics.proposed(txn.zxid());
-                    metrics.written(txn.txn());
                 }
                 storageCommands.add(command);
             }

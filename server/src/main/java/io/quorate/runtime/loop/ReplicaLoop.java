@@ -142,7 +142,7 @@ public final class ReplicaLoop implements ReplicaAccess {
             if (i % PREFETCH_EVENTS == 0) {
                 replica.prefetch(events.subList(i, Math.min(i + PREFETCH_EVENTS, events.size())));
             }
-            replica.step(events.get(i), effects);
+            replica.step(events.get(i), i + 1 < events.size() ? events.get(i + 1) : null, effects);
         }
         finishBatch();
         long tookNanos = System.nanoTime() - began;

@@ -78,6 +78,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     PacketBatch takePackets() {
         PacketBatch taken = packets;
         taken.pack();
+        traffic.countSent(taken.count());
         if (scratch.buffer().length > MAX_RETAINED_BYTES) {
             scratch = new JuteWriter();
         }

@@ -1,9 +1,7 @@
 package io.quorate.transport.quorum;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.protocol.JuteReader;
-import io.quorate.protocol.MalformedException;
-import io.quorate.protocol.peer.PeerCodec;
+import io.quorate.protocol.peer.PacketReader;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
@@ -19,26 +17,20 @@ final class LinkReader {
     /// Clients ping several times per session timeout, which is rarely longer than this.
     private static final long CLIENT_ACTIVITY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// The allowance for the header and the auth ids of a packet, in addition to its data.
-    private static final int MAX_OVERHEAD_BYTES = 1 << 20;
-
     private final QuorumPort port;
     private final LinkId id;
     private final boolean toLeader;
     private final LinkTraffic traffic;
 
+    private final PacketReader packets;
     private final ReceiveBuffer unread = new ReceiveBuffer();
     private IncomingSnapshots.@Nullable Transfer incoming;
-
-    /// The last ACK that has not been posted yet. ACKs are cumulative, so only the last of a consecutive run is
-    /// posted.
-    private PeerMessage.@Nullable Ack pendingAck;
 
     /// Until when the learner is assumed to have clients, which may be waiting to see a commit.
     private long hasClientsUntilNanos = System.nanoTime();
 
     /// The decoded events of the current read, which are posted together.
-    private final List<Event> events = new ArrayList<>();
+    private List<Event> events = new ArrayList<>();
 
     /// @param toLeader whether this side is the learner, which dials
     LinkReader(QuorumPort port, LinkId id, boolean toLeader, LinkTraffic traffic) {
@@ -46,16 +38,17 @@ final class LinkReader {
         this.id = id;
         this.toLeader = toLeader;
         this.traffic = traffic;
+        packets = new PacketReader(port.settings().maxBufferBytes());
     }
 
     /// Consumes bytes from the socket, and posts the complete messages.
     void read(ByteBuf bytes) {
         unread.add(bytes);
-        boolean more = true;
-        while (more && unread.length() > 0) {
-            more = incoming == null ? decodePacket() : decodeSnapshot(incoming);
+        if (toLeader) {
+            readFromLeader();
+        } else {
+            readFromLearner();
         }
-        addPendingAck();
         dispatch();
     }
 
@@ -78,63 +71,52 @@ final class LinkReader {
         return System.nanoTime() - hasClientsUntilNanos < 0;
     }
 
-    private void addPendingAck() {
-        if (pendingAck != null) {
-            events.add(new Event.FromLearner(id, pendingAck));
-            pendingAck = null;
-        }
-    }
-
     private void dispatch() {
         if (!events.isEmpty()) {
             port.inbox().post(events);
-            events.clear();
+            events = new ArrayList<>(events.size());
         }
     }
 
-    /// Returns whether a complete packet was consumed.
-    private boolean decodePacket() {
-        int size = PeerCodec.sizeOfPacket(
-                unread.array(),
-                unread.offset(),
-                unread.length(),
-                port.settings().maxBufferBytes());
-        int max = port.settings().maxBufferBytes() + MAX_OVERHEAD_BYTES;
-        int atLeast = size < 0 ? unread.length() : size;
-        if (atLeast > max) {
-            throw new MalformedException("packet of more than " + max + " bytes, which is the limit");
-        }
-        if (size < 0 || size > unread.length()) {
-            return false;
-        }
-        JuteReader packet = new JuteReader(unread.array(), unread.offset(), size);
-        if (toLeader) {
-            PeerMessage.FromLeader message = PeerCodec.readFromLeader(packet);
-            unread.take(size);
+    private void readFromLeader() {
+        while (unread.length() > 0 && (incoming == null || decodeSnapshot(incoming))) {
+            PeerMessage.FromLeader message = packets.readFromLeader(unread.array(), unread.offset(), unread.length());
+            if (message == null) {
+                return;
+            }
+            unread.take(packets.consumedBytes());
             incoming = port.incomingSnapshots().onLeaderMessage(message);
             events.add(new Event.FromLeader(id, message));
-        } else {
-            PeerMessage.FromLearner message = PeerCodec.readFromLearner(packet);
-            unread.take(size);
-            traffic.onReceived(message);
-            if (message instanceof PeerMessage.Ack ack && !ack.zxid().isEpochStart()) {
-                pendingAck = ack;
-            } else {
-                noteClients(message);
-                addPendingAck();
-                events.add(new Event.FromLearner(id, message));
-            }
         }
-        return true;
     }
 
-    private void noteClients(PeerMessage.FromLearner message) {
-        // A ping lists the learner's active sessions, and is usually empty.
-        boolean isIdle = message instanceof PeerMessage.LearnerPing ping
-                && ping.touched().isEmpty();
-        if (message instanceof PeerMessage.SessionMessage && !isIdle) {
+    private void readFromLearner() {
+        int received = 0;
+        int requests = 0;
+        boolean hasClients = false;
+        PeerMessage.FromLearner message;
+        while ((message = packets.readFromLearner(unread.array(), unread.offset(), unread.length())) != null) {
+            unread.take(packets.consumedBytes());
+            received += packets.consumedPackets();
+            if (message instanceof PeerMessage.Forward) {
+                requests++;
+            } else {
+                traffic.onReceived(message);
+                hasClients |= showsClients(message);
+            }
+            events.add(new Event.FromLearner(id, message));
+        }
+        traffic.countReceived(received, requests);
+        if (hasClients || requests > 0) {
             hasClientsUntilNanos = System.nanoTime() + CLIENT_ACTIVITY_NANOS;
         }
+    }
+
+    /// A ping lists the learner's active sessions, and is usually empty.
+    private static boolean showsClients(PeerMessage.FromLearner message) {
+        return message instanceof PeerMessage.LearnerPing ping
+                ? !ping.touched().isEmpty()
+                : message instanceof PeerMessage.SessionMessage;
     }
 
     /// Returns whether the snapshot has ended, so that a packet may follow.

@@ -35,16 +35,17 @@ final class LinkTraffic {
         this.times = times;
     }
 
+    void countReceived(int packets, int forwardedRequests) {
+        received.addAndGet(packets);
+        requests.addAndGet(forwardedRequests);
+    }
+
     void onReceived(PeerMessage.FromLearner message) {
-        received.incrementAndGet();
-        switch (message) {
-            case PeerMessage.LearnerInfo info -> {
-                server = info.server().value();
-                serverKnown = true;
-            }
-            case PeerMessage.Ack(var zxid) -> acknowledged(zxid.value());
-            case PeerMessage.Forward ignored -> requests.incrementAndGet();
-            default -> {}
+        if (message instanceof PeerMessage.Ack ack) {
+            acknowledged(ack.zxid().value());
+        } else if (message instanceof PeerMessage.LearnerInfo info) {
+            server = info.server().value();
+            serverKnown = true;
         }
     }
 
@@ -69,23 +70,28 @@ final class LinkTraffic {
         }
     }
 
+    void countSent(int packets) {
+        sent.addAndGet(packets);
+    }
+
+    @SuppressWarnings("IfChainToSwitch") // runs for every packet; plain tests are cheaper until fully compiled
     void onSent(PeerMessage message) {
-        sent.incrementAndGet();
-        switch (message) {
-            case PeerMessage.Proposal(var txn)
-            when timedZxid == 0 -> {
+        if (message instanceof PeerMessage.Proposal proposal) {
+            if (timedZxid == 0) {
                 timedSinceNanos = System.nanoTime();
-                timedZxid = txn.zxid().value();
+                timedZxid = proposal.txn().zxid().value();
             }
-            case PeerMessage.Inform(var txn) -> setLastZxid(txn.zxid());
-            case PeerMessage.InformAndActivate(var txn, var ignored) -> setLastZxid(txn.zxid());
-            case PeerMessage.LeaderPing(var lastProposed) -> setLastZxid(lastProposed);
-            default -> {}
+        } else if (message instanceof PeerMessage.Inform inform) {
+            setLastZxid(inform.txn().zxid());
+        } else if (message instanceof PeerMessage.InformAndActivate inform) {
+            setLastZxid(inform.txn().zxid());
+        } else if (message instanceof PeerMessage.LeaderPing ping) {
+            setLastZxid(ping.lastProposed());
         }
     }
 
     private void setLastZxid(Zxid zxid) {
-        lastZxid.set(zxid.value());
+        lastZxid.setRelease(zxid.value());
     }
 
     void reset() {

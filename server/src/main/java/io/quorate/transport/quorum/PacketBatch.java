@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.peer.PeerCodec;
+import io.quorate.protocol.peer.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,18 +22,18 @@ final class PacketBatch {
     private final JuteWriter scratch;
 
     private boolean urgent;
+    private int count;
 
     /// @param scratch a buffer that the next batch reuses
     PacketBatch(JuteWriter scratch) {
         this.scratch = scratch;
     }
 
-    /// Copies a packet from the first `length` bytes of the array.
-    ///
-    /// @param urgent whether it must be flushed immediately
-    void add(byte[] packet, int length, boolean urgent) {
-        this.urgent |= urgent;
-        scratch.writeBytes(packet, 0, length);
+    void add(PeerMessage message) {
+        // A COMMIT is not urgent for a learner that has logged the proposal, unless one of its clients is waiting.
+        urgent |= !(message instanceof PeerMessage.Commit);
+        count++;
+        PeerCodec.write(message, scratch);
         if (scratch.size() >= PIECE_BYTES) {
             pack();
         }
@@ -53,6 +55,11 @@ final class PacketBatch {
 
     boolean isEmpty() {
         return pieces.isEmpty() && scratch.size() == 0;
+    }
+
+    /// The number of packets, without those of long messages.
+    int count() {
+        return count;
     }
 
     boolean isUrgent() {

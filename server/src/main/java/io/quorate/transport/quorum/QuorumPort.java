@@ -3,8 +3,6 @@ package io.quorate.transport.quorum;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.quorate.metrics.LearnerTimes;
-import io.quorate.protocol.JuteWriter;
-import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotSource;
@@ -36,7 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class QuorumPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPort.class);
 
-    private static final int MAX_RETAINED_BYTES = 64 << 10;
     private static final long SNAPSHOT_KEPT_MINUTES = 3;
 
     private final QuorumSettings settings;
@@ -51,10 +48,6 @@ public final class QuorumPort implements AutoCloseable {
     private final AtomicLong lastAccepted = new AtomicLong();
     private final List<Link> pendingLinks = new ArrayList<>();
 
-    /// The last message since the last flush; `jute` holds its encoding.
-    private @Nullable PeerMessage encoded;
-
-    private JuteWriter jute = new JuteWriter(4096);
     private final LimitedWarnings warnings = new LimitedWarnings(LOG);
     private List<PeerListener> learnerListeners;
     private List<PeerListener> observerListeners;
@@ -109,21 +102,8 @@ public final class QuorumPort implements AutoCloseable {
     public void send(LinkId link, PeerMessage message) {
         Link target = links.get(link);
         if (target != null) {
-            encode(incomingSnapshots.withReceivedPart(message));
-            // A COMMIT is not urgent for a learner that has logged the proposal, unless one of its clients is
-            // waiting.
-            target.packets().add(jute.buffer(), jute.size(), !(message instanceof PeerMessage.Commit));
+            target.packets().add(incomingSnapshots.withReceivedPart(message));
             target.traffic().onSent(message);
-        }
-    }
-
-    /// A broadcast sends the same object to each learner in turn, so it is encoded only once.
-    @SuppressWarnings("ReferenceEquality") // an equal message is just encoded again
-    private void encode(PeerMessage message) {
-        if (message != encoded) {
-            jute.reset();
-            PeerCodec.write(message, jute);
-            encoded = message;
         }
     }
 
@@ -154,10 +134,6 @@ public final class QuorumPort implements AutoCloseable {
             deliver(link, link.takePackets());
         }
         pendingLinks.clear();
-        encoded = null;
-        if (jute.buffer().length > MAX_RETAINED_BYTES) {
-            jute = new JuteWriter(MAX_RETAINED_BYTES);
-        }
     }
 
     /// While paused, each link stops reading after its next read, so TCP applies back-pressure to the peer.

@@ -2,6 +2,7 @@ package io.quorate.simulation.world;
 
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.peer.PacketReader;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
@@ -25,6 +26,7 @@ final class LinkEnd {
     }
 
     private final ServerProcess owner;
+    private final PacketReader packets = new PacketReader(JuteReader.MAX_BUFFER_BYTES);
     private final LinkId id;
     private final boolean atLearner;
     private final Channel out;
@@ -109,16 +111,14 @@ final class LinkEnd {
     }
 
     private void arrived(byte[] bytes) {
-        int size;
-        for (int at = 0; at < bytes.length && !closed; at += size) {
-            size = PeerCodec.sizeOfPacket(bytes, at, bytes.length - at);
-            JuteReader reader = new JuteReader(bytes, at, size);
+        for (int at = 0; at < bytes.length && !closed; at += packets.consumedBytes()) {
             if (atLearner) {
-                PeerMessage.FromLeader message = PeerCodec.readFromLeader(reader);
+                var message = Objects.requireNonNull(packets.readFromLeader(bytes, at, bytes.length - at));
                 incoming = owner.connections().snapshots().onLeaderMessage(message);
                 owner.post(new Event.FromLeader(id, message));
             } else {
-                owner.post(new Event.FromLearner(id, PeerCodec.readFromLearner(reader)));
+                var message = Objects.requireNonNull(packets.readFromLearner(bytes, at, bytes.length - at));
+                owner.post(new Event.FromLearner(id, message));
             }
         }
     }

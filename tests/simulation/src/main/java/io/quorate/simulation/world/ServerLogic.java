@@ -5,12 +5,18 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Status;
 import io.quorate.replica.roles.Replica;
 import io.quorate.tree.Tree;
+import org.jspecify.annotations.Nullable;
 
 /// The state machine of a server process.
 public interface ServerLogic {
     void start(Event.Tick now, Effects effects);
 
     void step(Event event, Effects effects);
+
+    /// @param next the next event of the same batch, or null
+    default void step(Event event, @Nullable Event next, Effects effects) {
+        step(event, effects);
+    }
 
     long wakeAtNanos();
 
@@ -28,6 +34,11 @@ public interface ServerLogic {
         @Override
         public void step(Event event, Effects effects) {
             replica.step(event, effects);
+        }
+
+        @Override
+        public void step(Event event, @Nullable Event next, Effects effects) {
+            replica.step(event, next, effects);
         }
 
         @Override

@@ -329,9 +329,9 @@ final class ServerProcess {
         List<Event> events = new ArrayList<>(inbox);
         inbox.clear();
         List<Effect> pending = new ArrayList<>();
-        step(now(), pending);
-        for (Event event : events) {
-            step(event, pending);
+        step(now(), null, pending);
+        for (int i = 0; i < events.size(); i++) {
+            step(events.get(i), i + 1 < events.size() ? events.get(i + 1) : null, pending);
         }
         Zxid zxid = logic.tree().zxid();
         if (machine.diskState().isBehind() && logic.status().serving() && zxid.epoch() >= world.recoveredEpoch()) {
@@ -343,8 +343,8 @@ final class ServerProcess {
         }
     }
 
-    private void step(Event event, List<Effect> pending) {
-        logic.step(event, effects);
+    private void step(Event event, @Nullable Event next, List<Effect> pending) {
+        logic.step(event, next, effects);
         List<Effect> some = effects.drain();
         world.listeners().stepped(machine, event, some);
         pending.addAll(some);

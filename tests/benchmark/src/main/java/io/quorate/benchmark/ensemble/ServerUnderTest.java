@@ -101,7 +101,9 @@ public sealed interface ServerUnderTest {
         @Override
         public Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) {
             String main = "io.quorate.benchmark.floor.FloorMain";
-            return java(List.of("-XX:+UseSerialGC"), jvmOptions, classPath, main, files);
+            // Most of its code runs once per batch, and would otherwise be compiled after the warm-up.
+            List<String> own = List.of("-XX:+UseSerialGC", "-XX:CompileThresholdScaling=0.1");
+            return java(own, jvmOptions, classPath, main, files);
         }
     }
 

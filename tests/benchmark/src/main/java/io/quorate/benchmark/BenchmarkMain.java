@@ -45,6 +45,7 @@ import picocli.CommandLine.Option;
 public final class BenchmarkMain implements Callable<Integer> {
     private static final int MIN_PORTS = 100;
     private static final int ROUNDS = 5;
+    private static final Duration MEASURED = Duration.ofSeconds(2);
     private static final Duration WARM_UP = Duration.ofSeconds(8);
 
     @Option(
@@ -89,7 +90,10 @@ public final class BenchmarkMain implements Callable<Integer> {
             description = "Measures the cost of the audit log, TLS and metrics, on the workloads that they affect.")
     private boolean costs;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Seconds per measurement, 1 to 60 (default: 2).")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Seconds per measurement, 1 to 60 (default: 2; in the default run, 1 or 2).")
     private @Nullable Integer seconds;
 
     @Option(
@@ -225,21 +229,24 @@ public final class BenchmarkMain implements Callable<Integer> {
         checkRange("--threads", threads, 1, 64);
         if (isDefaultRun()) {
             return DefaultRun.steps().stream()
-                    .map(step ->
-                            step(step.workload(), Objects.requireNonNullElse(rounds, step.rounds()), step.warmUp()))
+                    .map(step -> step(
+                            step.workload(),
+                            Objects.requireNonNullElse(rounds, step.rounds()),
+                            step.measured(),
+                            step.warmUp()))
                     .toList();
         }
         int wanted = Objects.requireNonNullElse(rounds, ROUNDS);
         return chosen.stream()
-                .map(workload -> step(workload, Math.min(wanted, workload.maxRounds()), WARM_UP))
+                .map(workload -> step(workload, Math.min(wanted, workload.maxRounds()), MEASURED, WARM_UP))
                 .toList();
     }
 
-    private Step step(Workload workload, int times, Duration warmUp) {
+    private Step step(Workload workload, int times, Duration measured, Duration warmUp) {
         return new Step(
                 workload,
                 times,
-                seconds == null ? DefaultRun.MEASURED : Duration.ofSeconds(seconds),
+                seconds == null ? measured : Duration.ofSeconds(seconds),
                 warmUpSeconds == null ? warmUp : Duration.ofSeconds(warmUpSeconds));
     }
 
@@ -252,7 +259,7 @@ public final class BenchmarkMain implements Callable<Integer> {
                     + (warmUpSeconds == null ? "" : " --warmup " + warmUpSeconds);
         }
         return "--rounds " + Objects.requireNonNullElse(rounds, ROUNDS)
-                + " --seconds " + (seconds == null ? DefaultRun.MEASURED.toSeconds() : seconds)
+                + " --seconds " + (seconds == null ? MEASURED.toSeconds() : seconds)
                 + " --warmup " + (warmUpSeconds == null ? WARM_UP.toSeconds() : warmUpSeconds);
     }
 

@@ -6,58 +6,58 @@ import java.util.List;
 
 /// The steps of `quorate bench` without options: the figures of `performance.md`, within 35 minutes on two processors.
 ///
-/// The most important steps come first, and those that share servers are adjacent. New servers are warmed up four
-/// times as long as a step says. A step has a short warm-up only if the one before has run the same requests, or if it
-/// does not depend on the speed of the code.
+/// Steps that share servers are adjacent. New servers are warmed up four times as long as a step says. A step has a
+/// short warm-up only if those before have run the same requests, or if it does not depend on the speed of the code.
+/// Writes at full speed are measured for two seconds, as they vary with snapshots.
 final class DefaultRun {
-    static final Duration MEASURED = Duration.ofSeconds(2);
-
     private DefaultRun() {}
 
     static List<Step> steps() {
         return List.of(
-                // Three servers. Large values come last, as they leave the most data behind.
-                step("ensemble-set-30x10-spread", 5, 10),
-                step("ensemble-create-30x10-spread", 5, 6),
-                step("ensemble-get-30x10-spread", 3, 6),
-                step("ensemble-mixed-90-10-30x10-spread", 3, 3),
-                step("ensemble-set-1", 3, 3),
-                step("ensemble-set-10k-10x10-spread", 3, 3),
-                step("ensemble-set-30x20-paced", 3, 2),
+                // Three JVMs compile slowly on two processors, so the mixed load warms up reads and writes together.
+                step("ensemble-mixed-90-10-30x10-spread", 3, 2, 16),
+                step("ensemble-get-30x10-spread", 3, 1, 5),
+                step("ensemble-set-30x10-spread", 5, 2, 15),
+                step("ensemble-create-30x10-spread", 5, 2, 10),
+                step("ensemble-set-30x20-paced", 3, 2, 2),
+                step("ensemble-set-1", 3, 1, 2),
+                // Large values come last, as they leave the most data behind.
+                step("ensemble-set-10k-10x10-spread", 3, 2, 3),
                 // One server.
-                step("set-30x10", 5, 6),
-                step("set-1", 3, 2),
-                step("get-30x10", 5, 6),
-                step("get-1", 3, 2),
-                step("set-10k-10x10", 3, 3),
+                step("set-30x10", 5, 2, 8),
+                step("set-1", 3, 1, 2),
+                step("get-30x10", 5, 1, 6),
+                step("get-1", 3, 1, 2),
+                step("set-10k-10x10", 3, 2, 3),
                 // Only Quorate, with the threads of a larger machine.
-                step("cores-set-30x10", 3, 3),
-                step("cores-get-30x10", 3, 6),
-                step("cores-ensemble-set-30x10-spread", 3, 8),
-                // New servers for each measurement.
-                step("start", 3, 1),
-                step("memory-empty", 3, 1),
-                step("memory-busy", 3, 1),
-                step("memory-filled-1000000", 3, 1),
-                step("ensemble-memory-sessions", 3, 1),
-                // Three servers, and etcd.
-                step("failover-stopped", 3, 4),
-                step("failover-killed", 3, 4),
-                step("failover-frozen", 3, 4),
+                step("cores-set-30x10", 3, 2, 3),
+                step("cores-get-30x10", 3, 2, 6),
+                step("cores-ensemble-set-30x10-spread", 3, 2, 8),
+                // New servers for each measurement. No later step may inherit the ensemble with its 10,000 sessions.
+                step("start", 3, 1, 1),
+                step("ensemble-memory-sessions", 3, 1, 1),
+                step("memory-empty", 3, 1, 1),
+                step("memory-busy", 3, 1, 1),
+                step("memory-filled-1000000", 3, 1, 1),
+                // Three servers.
+                step("failover-stopped", 3, 1, 4),
+                step("failover-killed", 3, 1, 4),
+                step("failover-frozen", 3, 1, 4),
                 // New servers and clients for each step.
-                step("recipe-lock", 3, 5),
-                step("recipe-registry", 3, 5),
+                step("recipe-lock", 3, 2, 6),
+                step("recipe-registry-small", 3, 2, 3),
                 // One server with a million znodes. After the restarts it needs a whole warm-up.
-                step("restart", 3, 1),
-                step("set-30x10-of-1000000", 3, 16),
-                step("snapshots-latency", 3, 2),
-                step("get-30x10-of-1000000", 3, 6),
+                step("restart", 3, 1, 1),
+                step("set-30x10-of-1000000", 3, 2, 16),
+                step("snapshots-latency", 3, 2, 2),
+                step("get-30x10-of-1000000", 3, 1, 4),
                 // Five servers, which mostly wait for the network.
-                step("far-80-set-1", 3, 1),
-                step("far-80-set-1-follower", 3, 1));
+                step("far-80-set-1", 3, 1, 1),
+                step("far-80-set-1-follower", 3, 1, 1));
     }
 
-    private static Step step(String workload, int rounds, int warmUpSeconds) {
-        return new Step(Workloads.named(workload), rounds, MEASURED, Duration.ofSeconds(warmUpSeconds));
+    private static Step step(String workload, int rounds, int seconds, int warmUpSeconds) {
+        return new Step(
+                Workloads.named(workload), rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
     }
 }

@@ -59,11 +59,11 @@ final class Overview {
             new Line("lock: handovers per second", "recipe-lock", OPERATIONS),
             new Line("lock: CPU time of the servers per handover, µs", "recipe-lock", SERVER_CPU),
             new Line("lock: CPU time of the clients per handover, µs", "recipe-lock", CLIENT_CPU),
-            new Line("registry: until all views are right, ms", "recipe-registry", TIME),
-            new Line("registry: CPU time of the servers, ms", "recipe-registry", CPU),
-            new Line("registry: CPU time of the clients, ms", "recipe-registry", CLIENTS_CPU),
-            new Line("registry: sent to the clients, MB", "recipe-registry", SENT),
-            new Line("registry: the events and the new instances' data alone, MB", "recipe-registry", NEEDED));
+            new Line("registry: until all views are right, ms", "recipe-registry-small", TIME),
+            new Line("registry: CPU time of the servers, ms", "recipe-registry-small", CPU),
+            new Line("registry: CPU time of the clients, ms", "recipe-registry-small", CLIENTS_CPU),
+            new Line("registry: sent to the clients, MB", "recipe-registry-small", SENT),
+            new Line("registry: the events and the new instances' data alone, MB", "recipe-registry-small", NEEDED));
 
     private static final List<Line> MEMORY = List.of(
             new Line("just started", "memory-empty", RESIDENT),
@@ -143,7 +143,8 @@ final class Overview {
 
                         The floor is a [minimal server](benchmark.md#who-is-compared) that only flushes and replies: it shows what this machine
                         allows. A goal is a ratio to ZooKeeper. If the floor misses it too, the goal is "beyond the floor", with the floor's
-                        ratio to ZooKeeper in brackets; then the aim is to come within a quarter of the floor.
+                        ratio to ZooKeeper in brackets; then the aim is to come within a quarter of the floor. It is no limit for mixed loads.
+                        etcd does [other work](benchmark.md#etcd) than ZooKeeper for the same request.
                         """,
                         table("operations per second", THROUGHPUT),
                         table("CPU time per operation, µs", with(SERVER_CPU, THROUGHPUT)))
@@ -154,8 +155,8 @@ final class Overview {
                 + FailoverTable.of(summary, origin)
                 + section("Lock and registry", """
                         Our recipes on Quorate, and Curator on ZooKeeper; three servers. 100 contenders pass one lock on. In a registry of
-                        2,000 instances with 200 consumers, a tenth of the instances restart at once. Curator's cache reads only what has
-                        changed, so no client can do with a tenth of its bytes. See [the method](benchmark.md#lock-and-registry).
+                        1,000 instances with 50 consumers, a tenth of the instances restart at once.
+                        See [the method](benchmark.md#lock-and-registry).
                         """, table("", RECIPES))
                 + section("Memory", """
                         Resident memory (RSS) of each server, with the heap that its start script sets, after the same work since its start.

@@ -70,7 +70,14 @@ final class Run {
                 .distinct()
                 .toList();
         long elapsed = Math.round((System.nanoTime() - begin) / 1e9);
-        reports.add(new StepReport(workload.name(), step.rounds(), step.warmUp().toSeconds(), elapsed, failed, wrong));
+        reports.add(new StepReport(
+                workload.name(),
+                step.rounds(),
+                step.measured().toSeconds(),
+                step.warmUp().toSeconds(),
+                elapsed,
+                failed,
+                wrong));
         long total = reports.stream().mapToLong(StepReport::elapsedSeconds).sum();
         progress.printf("  took %d s; %d min %d s so far%n", elapsed, total / 60, total % 60);
     }

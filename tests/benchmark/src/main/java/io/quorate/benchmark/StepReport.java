@@ -10,6 +10,7 @@ import java.util.List;
 record StepReport(
         String workload,
         int rounds,
+        long measuredSeconds,
         long warmUpSeconds,
         long elapsedSeconds,
         List<String> failed,

@@ -245,8 +245,8 @@ final class PageTest {
     }
 
     @Test
-    void lockAndRegistryShowTheirGoals(@TempDir Path directory) throws Exception {
-        Workload registry = Workloads.named("recipe-registry");
+    void lockAndRegistryShareATable(@TempDir Path directory) throws Exception {
+        Workload registry = Workloads.named("recipe-registry-small");
         var samples = List.of(
                 sample("Quorate", Workloads.named("recipe-lock"), 400),
                 sample("Apache", Workloads.named("recipe-lock"), 100),
@@ -258,7 +258,7 @@ final class PageTest {
                 .content()
                 .contains(
                         "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) | 3.00 met |",
-                        "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) | 0.100 missed |")
+                        "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |  |")
                 .doesNotContain("until all views");
     }
 

@@ -118,7 +118,7 @@ public final class Workloads {
                 new SteadyLoad(new Creates(), atLeader(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(new Creates(), spread(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(new Creates(), spread(30, 10), goals(6, 0.14)),
-                new SteadyLoad(mixed(10), spread(30, 10), goals(5, 1 / 5.0)),
+                new SteadyLoad(mixed(10), spread(30, 10), Map.of()),
                 new SteadyLoad(mixed(10), spread(30, 20), goals(5, 1 / 5.0)),
                 new SteadyLoad(mixed(2), spread(30, 20), goals(5, 1 / 5.0)),
                 new FixedRateLoad(SET, atLeader(30, 20)),

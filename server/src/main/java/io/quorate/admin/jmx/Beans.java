@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,11 @@ public final class Beans implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("beans").factory());
 
+    private final Consumer<MBeanServer> onFirstUse = this::refresh;
+
+    /// Null until the first refresh.
+    private @Nullable MBeanServer server;
+
     /// @param beanServer called on a background thread, because the first call waits for the JVM to initialize JMX
     public Beans(ServerStats stats, Supplier<MBeanServer> beanServer) {
         this.stats = stats;
@@ -39,12 +46,24 @@ public final class Beans implements AutoCloseable {
         this.beanServer = beanServer;
     }
 
-    /// Starts to refresh the beans every second.
+    /// Starts to refresh the beans every second. With {@link OnDemandBeanServer}, that waits for the first use of JMX.
     public void start() {
+        OnDemandBeanServer.addListener(onFirstUse);
         var unused = scheduler.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
     }
 
-    synchronized void refresh() {
+    void refresh() {
+        if (!OnDemandBeanServer.isPending()) {
+            // Gets the MBean server without this object's lock, which a thread that is creating it needs.
+            refresh(beanServer.get());
+        }
+    }
+
+    private synchronized void refresh(MBeanServer server) {
+        if (scheduler.isShutdown()) {
+            return;
+        }
+        this.server = server;
         Map<String, Supplier<Bean>> expectedBeans = expectedBeans();
         try {
             for (String obsolete : registered.keySet().stream()
@@ -55,9 +74,9 @@ public final class Beans implements AutoCloseable {
             for (Map.Entry<String, Supplier<Bean>> bean : expectedBeans.entrySet()) {
                 if (!registered.containsKey(bean.getKey())) {
                     ObjectName name = new ObjectName(DOMAIN + bean.getKey());
-                    if (!beanServer.get().isRegistered(name)) {
+                    if (!server.isRegistered(name)) {
                         var unused =
-                                beanServer.get().registerMBean(bean.getValue().get(), name);
+                                server.registerMBean(bean.getValue().get(), name);
                         registered.put(bean.getKey(), name);
                     }
                 }
@@ -70,8 +89,8 @@ public final class Beans implements AutoCloseable {
     private void remove(String name) throws JMException {
         ObjectName obsolete = registered.remove(name);
         try {
-            if (obsolete != null) {
-                beanServer.get().unregisterMBean(obsolete);
+            if (obsolete != null && server != null) {
+                server.unregisterMBean(obsolete);
             }
         } catch (InstanceNotFoundException ignored) {
             // Already unregistered by other code.
@@ -215,6 +234,7 @@ public final class Beans implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        OnDemandBeanServer.removeListener(onFirstUse);
         scheduler.shutdownNow();
         for (String name : registered.keySet().toArray(String[]::new)) {
             try {

@@ -50,14 +50,14 @@ public final class AdminPorts {
                     .map(found -> found.get().open(stats, recentEvents, stats::clientAddress, config))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
-            AdminPages adminPages = new AdminPages(
+            WebHandler adminPages = new LazyHandler(() -> new AdminPages(
                     admin,
                     stats,
                     new Prometheus(stats, window, true),
                     pages,
                     snapshots,
                     new ShedConnectionsCommand(config, stats),
-                    new LeaderChangeCommand(config, stats));
+                    new LeaderChangeCommand(config, stats)));
             ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",
@@ -67,14 +67,17 @@ public final class AdminPorts {
                     admin.token() == null ? adminPages : TokenAuthenticator.with(admin.token(), adminPages));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
-            Prometheus prometheus = new Prometheus(stats, window, metrics.withJvm());
+            WebHandler page = new LazyHandler(() -> {
+                Prometheus prometheus = new Prometheus(stats, window, metrics.withJvm());
+                return request -> AdminPages.metrics(prometheus, request);
+            });
             ports.open(
                     "Prometheus",
                     metrics.tls() == null ? "metricsProvider.httpPort" : "metricsProvider.httpsPort",
                     metrics.host(),
                     metrics.port(),
                     stats.certificates().watch(Port.METRICS, encryption(metrics.tls())),
-                    request -> AdminPages.metrics(prometheus, request));
+                    page);
         }
     }
 

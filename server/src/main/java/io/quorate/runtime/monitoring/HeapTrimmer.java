@@ -22,6 +22,14 @@ public final class HeapTrimmer {
 
     private static final long RETURN_MILLIS_PER_GIGABYTE = 250;
 
+    /// Without an AOT cache, loading classes leaves about 35 MB of garbage; with one, too little to collect.
+    private static final long MIN_START_BYTES = 24L << 20;
+
+    /// A server that allocates less than this in the time below has no load.
+    private static final long MAX_IDLE_BYTES = 2L << 20;
+
+    private static final long START_CHECK_SECONDS = 2;
+
     private static final String MIN_FREE_RATIO = "MinHeapFreeRatio";
     private static final String MAX_FREE_RATIO = "MaxHeapFreeRatio";
 
@@ -42,8 +50,9 @@ public final class HeapTrimmer {
 
     private static void watch() {
         try {
-            // Sleep first, so that loading the management classes does not slow down the start.
-            TimeUnit.SECONDS.sleep(CHECK_INTERVAL_SECONDS);
+            trimAfterStart();
+            // Wait, so that loading the management classes does not slow down the start.
+            TimeUnit.SECONDS.sleep(CHECK_INTERVAL_SECONDS - 2 * START_CHECK_SECONDS);
             HeapTrimmer trimmer = ofThisJvm();
             var schedule = new TrimSchedule();
             while (trimmer != null) {
@@ -52,13 +61,31 @@ public final class HeapTrimmer {
                         trimmer.old.getUsage().getUsed())) {
                     case NOTHING -> {}
                     case COLLECT -> System.gc();
-                    case TRIM -> trimmer.trim();
+                    case TRIM -> trimmer.trim(HEADROOM_BYTES);
                 }
                 TimeUnit.SECONDS.sleep(CHECK_INTERVAL_SECONDS);
             }
         } catch (InterruptedException ignored) {
             // This thread is never interrupted, and the server does not depend on it.
         }
+    }
+
+    /// Returns the garbage of the start, unless the server has work or has needed a collection already.
+    private static void trimAfterStart() throws InterruptedException {
+        TimeUnit.SECONDS.sleep(START_CHECK_SECONDS);
+        long used = usedBytes();
+        TimeUnit.SECONDS.sleep(START_CHECK_SECONDS);
+        if (used >= MIN_START_BYTES && usedBytes() - used <= MAX_IDLE_BYTES) {
+            HeapTrimmer trimmer = ofThisJvm();
+            if (trimmer != null && trimmer.young.getCollectionCount() == 0) {
+                // The heap gets its full size again: one that grows with the first load takes more memory.
+                trimmer.trim(Runtime.getRuntime().totalMemory());
+            }
+        }
+    }
+
+    private static long usedBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     /// Returns null if `System.gc()` would stop all threads: with another collector, or without the JVM options
@@ -92,7 +119,9 @@ public final class HeapTrimmer {
     /// Returns memory to the operating system without a long pause. G1 resizes the heap after each concurrent
     /// collection, according to the free ratios. The first collection shrinks the heap to about the live data.
     /// The second grows it again, which takes no physical memory until the space is used.
-    void trim() throws InterruptedException {
+    ///
+    /// @param headroomBytes about how much free heap there is afterwards
+    void trim(long headroomBytes) throws InterruptedException {
         String min = jvm.getVMOption(MIN_FREE_RATIO).getValue();
         String max = jvm.getVMOption(MAX_FREE_RATIO).getValue();
         long gigabytes = Runtime.getRuntime().totalMemory() >> 30;
@@ -100,8 +129,7 @@ public final class HeapTrimmer {
         System.gc();
         // G1 returns the memory later, in the background, and keeps it if the heap grows before that.
         TimeUnit.MILLISECONDS.sleep(RETURN_MILLIS + gigabytes * RETURN_MILLIS_PER_GIGABYTE);
-        long live = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-        setFreeRatios(Long.toString(100 * HEADROOM_BYTES / (HEADROOM_BYTES + live)), "100");
+        setFreeRatios(Long.toString(100 * headroomBytes / (headroomBytes + usedBytes())), "100");
         System.gc();
         setFreeRatios(min, max);
     }

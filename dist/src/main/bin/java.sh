@@ -6,6 +6,7 @@
 #   heap SIZE               prints the option for a heap of SIZE MB, or of a share of the memory, such as 60%
 #   jvm_options FLAGS...    sets the array JVM_OPTIONS to the common options, followed by the flags
 #   client_options          sets JVM_OPTIONS for short commands, including CLIENT_JVMFLAGS and JVMFLAGS
+#   server_tuning           prints the options with which servers start with less CPU time and memory
 #   add_collector NAME      adds a garbage collector to JVM_OPTIONS unless the flags have chosen one
 #   add_cache LIB NAME      adds the AOT cache of servers (quorate) or of the shell (shell) to JVM_OPTIONS, if it exists
 #   add_terminal            adds to JVM_OPTIONS which standard streams are terminals
@@ -173,6 +174,8 @@ jvm_options() {
     --enable-native-access=ALL-UNNAMED
     # By default Netty tracks every 128th buffer to detect leaks. That is left to the tests.
     -Dio.netty.leakDetection.level=disabled
+    # Netty's events for Java Flight Recorder would load the recorder's classes in every process.
+    -Dio.netty.jfr.enabled=false
     # Few threads, none of which recurses deeply.
     -Xss512k
   )
@@ -185,6 +188,17 @@ jvm_options() {
 # Java 21 may not know the option.
 trim_native() {
   [ "$(java_release_of "$JAVA_HOME")" -lt 22 ] || echo -XX:TrimNativeHeapInterval=10000
+}
+
+server_tuning() {
+  # Five times the defaults, so that code which runs only during the start is not compiled. The thresholds of the
+  # optimizing compiler stay as they are.
+  echo -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000
+  # Starts JMX when it is first used. Not with agents, whose class loaders may not find the class.
+  case "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    *-javaagent:* | *-agentlib:* | *-agentpath:* | *javax.management.builder.initial* | *" @"* | @*) ;;
+    *) echo -Djavax.management.builder.initial=io.quorate.admin.jmx.OnDemandBeanServer ;;
+  esac
 }
 
 add_collector() {
@@ -272,7 +286,9 @@ rehearse() {
   no_cached_code
   shell=("$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "-XX:AOTCacheOutput=$directory/shell.aot" -cp "$(class_path "$1")"
     io.quorate.shell.ShellMain)
-  jvm_options -Xmx256m
+  # Profiles would make each start compile the hot methods of the rehearsal at once, and reads slower.
+  # shellcheck disable=SC2046  # options are separated by blanks
+  jvm_options -Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining $(server_tuning)
   add_collector G1GC
   no_cached_code
   "$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "-XX:AOTCacheOutput=$directory/quorate.aot" -cp "$(class_path "$1")" \

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         hidden = true,
         mixinStandardHelpOptions = true,
         description =
-                "Runs an ensemble briefly, so that the JVM can store loaded classes and profiles for later starts.")
+                "Runs an ensemble briefly, so that the JVM can store loaded classes for later starts.")
 public final class RehearseCommand implements Callable<Integer> {
     private static final int SERVERS = 3;
     private static final int ROUNDS = 300;

@@ -56,6 +56,18 @@ final class ServerCommandLineTest {
                         .succeeded());
     }
 
+    /// The class loader of an agent may not find the class that starts JMX on demand.
+    @Test
+    void jmxStartsOnDemandUnlessThereIsAnAgent() {
+        String onDemand = "-Djavax.management.builder.initial=io.quorate.admin.jmx.OnDemandBeanServer";
+
+        assertThat(script("quorate", "server").run().succeeded()).contains(onDemand);
+        for (String variable : new String[] {"JVMFLAGS", "JAVA_TOOL_OPTIONS"}) {
+            assertThat(script("quorate", "server").with(variable, "-javaagent:/agent.jar").run().succeeded())
+                    .doesNotContain(onDemand);
+        }
+    }
+
     /// With a log directory, the audit log would move from standard output to a file.
     @Test
     void quorateServerHasNoLogDirectoryByDefault() {

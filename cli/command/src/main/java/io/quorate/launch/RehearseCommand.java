@@ -30,8 +30,7 @@ import picocli.CommandLine.Parameters;
         name = "rehearse",
         hidden = true,
         mixinStandardHelpOptions = true,
-        description =
-                "Runs an ensemble briefly, so that the JVM can store loaded classes for later starts.")
+        description = "Runs an ensemble briefly, so that the JVM can store loaded classes for later starts.")
 public final class RehearseCommand implements Callable<Integer> {
     private static final int SERVERS = 3;
     private static final int ROUNDS = 300;

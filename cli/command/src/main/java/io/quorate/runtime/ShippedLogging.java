@@ -91,8 +91,7 @@ public final class ShippedLogging extends DefaultJoranConfigurator {
         encoder.setLayout(layout);
         encoder.start();
         var threshold = new ThresholdFilter();
-        threshold.setLevel(
-                System.getProperty(THRESHOLD, Objects.requireNonNullElse(System.getenv(THRESHOLD), "INFO")));
+        threshold.setLevel(System.getProperty(THRESHOLD, Objects.requireNonNullElse(System.getenv(THRESHOLD), "INFO")));
         threshold.start();
         var console = new ConsoleAppender<ILoggingEvent>();
         console.setContext(logging);

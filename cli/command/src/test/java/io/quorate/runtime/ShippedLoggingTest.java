@@ -102,7 +102,8 @@ final class ShippedLoggingTest {
                 directory.resolve("logback.xml"), Files.readString(IN_CONF).replace("\"INFO\"", "\"WARN\""));
 
         assertThat(logging.configureIfShipped(context, url(edited))).isFalse();
-        assertThat(logging.configureIfShipped(context, url(directory.resolve("missing.xml")))).isFalse();
+        assertThat(logging.configureIfShipped(context, url(directory.resolve("missing.xml"))))
+                .isFalse();
         assertThat(root(context).iteratorForAppenders().hasNext()).isFalse();
     }
 

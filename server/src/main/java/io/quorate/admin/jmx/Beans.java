@@ -75,8 +75,7 @@ public final class Beans implements AutoCloseable {
                 if (!registered.containsKey(bean.getKey())) {
                     ObjectName name = new ObjectName(DOMAIN + bean.getKey());
                     if (!server.isRegistered(name)) {
-                        var unused =
-                                server.registerMBean(bean.getValue().get(), name);
+                        var unused = server.registerMBean(bean.getValue().get(), name);
                         registered.put(bean.getKey(), name);
                     }
                 }

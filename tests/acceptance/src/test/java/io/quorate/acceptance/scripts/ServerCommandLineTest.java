@@ -63,7 +63,10 @@ final class ServerCommandLineTest {
 
         assertThat(script("quorate", "server").run().succeeded()).contains(onDemand);
         for (String variable : new String[] {"JVMFLAGS", "JAVA_TOOL_OPTIONS"}) {
-            assertThat(script("quorate", "server").with(variable, "-javaagent:/agent.jar").run().succeeded())
+            assertThat(script("quorate", "server")
+                            .with(variable, "-javaagent:/agent.jar")
+                            .run()
+                            .succeeded())
                     .doesNotContain(onDemand);
         }
     }

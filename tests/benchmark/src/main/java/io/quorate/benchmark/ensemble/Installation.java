@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 
 /// Copies the build of a checkout into the layout of a distribution, so that a rebuild of the checkout cannot change
 /// the jars of the servers under test.
@@ -23,11 +24,26 @@ public final class Installation {
             // In older checkouts, the top-level script is also the shipped one.
             Files.copy(from.resolve("quorate"), to.resolve("bin/quorate"), StandardCopyOption.COPY_ATTRIBUTES);
         }
+        copy(from.resolve("dist/src/main/conf"), to.resolve("conf"));
         copy(libraries, to.resolve("lib"));
         return to;
     }
 
+    /// Copies an installation, but not its AOT caches.
+    static Path withoutCaches(Path home, Path to) throws IOException {
+        for (String directory : List.of("bin", "conf", "lib")) {
+            copy(home.resolve(directory), to.resolve(directory));
+        }
+        Files.deleteIfExists(to.resolve("lib/quorate.aot"));
+        Files.deleteIfExists(to.resolve("lib/shell.aot"));
+        return to.toAbsolutePath();
+    }
+
     private static void copy(Path from, Path to) throws IOException {
+        if (!Files.isDirectory(from)) {
+            // Older checkouts have no configuration there.
+            return;
+        }
         Files.createDirectories(to);
         try (var files = Files.newDirectoryStream(from)) {
             for (Path file : files) {

@@ -48,6 +48,10 @@ public final class Deployment {
         return version;
     }
 
+    ServerProcesses processes() {
+        return processes;
+    }
+
     int generatorThreads() {
         return generatorThreads;
     }

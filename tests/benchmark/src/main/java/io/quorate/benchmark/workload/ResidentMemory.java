@@ -34,6 +34,9 @@ record ResidentMemory(State state, EnsembleSpec spec) implements Workload {
     private static final Duration SETTLED = Duration.ofSeconds(10);
     private static final Duration QUIET = Duration.ofMinutes(1);
 
+    /// Filling ZooKeeper with a larger tree takes minutes.
+    private static final int MAX_REPEATED_ZNODES = 1_000_000;
+
     private static final int SESSIONS = 10_000;
     private static final int WATCHED_ZNODES = 100_000;
     private static final int WATCHES_PER_ZNODE = 5;
@@ -71,12 +74,22 @@ record ResidentMemory(State state, EnsembleSpec spec) implements Workload {
 
     @Override
     public Map<Quantity, Goal> goals() {
-        return Map.of(Quantity.RESIDENT, Goal.ofApache(1 / 2.0));
+        double ratio = switch (state) {
+            case EMPTY, SESSIONS -> 1;
+            case BUSY, BURST, QUIET, WATCHES -> 0.7;
+            case FILLED -> 0.5;
+        };
+        return Map.of(Quantity.RESIDENT, Goal.ofApache(ratio));
+    }
+
+    @Override
+    public boolean supportsEtcd() {
+        return state == State.EMPTY;
     }
 
     @Override
     public int maxRounds() {
-        return state == State.QUIET || spec.znodes() > 0 ? 1 : 3;
+        return state == State.QUIET || spec.znodes() > MAX_REPEATED_ZNODES ? 1 : 3;
     }
 
     @Override

@@ -33,6 +33,12 @@ public interface Disk {
     /// Creates an empty file, or truncates an existing one.
     Output create(Path file) throws IOException;
 
+    /// Like {@link #create}, for a file that is synced after each few writes. The caller extends it first, to
+    /// 4 KiB or more beyond what it writes, and writes nothing after a truncation.
+    default Output createLog(Path file) throws IOException {
+        return create(file);
+    }
+
     /// Opens an existing file for writing at `offset`.
     Output open(Path file, long offset) throws IOException;
 
@@ -54,6 +60,11 @@ public interface Disk {
     interface Output extends Closeable {
         /// Writes at the current position and advances it.
         void write(byte[] bytes, int offset, int length) throws IOException;
+
+        /// Whether writes are collected in memory until the next sync, so that many cost no more than one.
+        default boolean isBuffered() {
+            return false;
+        }
 
         /// Extends the file with zeros. The position does not change.
         void extendTo(long sizeBytes) throws IOException;

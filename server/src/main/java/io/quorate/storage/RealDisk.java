@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,8 @@ public final class RealDisk implements Disk {
     private static final Path UNSYNCABLE = Path.of("/dev/null");
 
     private static final AtomicBoolean WARNED = new AtomicBoolean();
+
+    private final AtomicReference<@Nullable ByteBuffer> spareLogBuffer = new AtomicReference<>();
 
     @Override
     public boolean exists(Path path) {
@@ -83,6 +86,12 @@ public final class RealDisk implements Disk {
     public Output create(Path file) throws IOException {
         return new RealOutput(FileChannel.open(
                 file, StandardOpenOption.WRITE, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING));
+    }
+
+    @Override
+    public Output createLog(Path file) throws IOException {
+        Output direct = DirectOutput.tryCreate(file, spareLogBuffer);
+        return direct == null ? create(file) : direct;
     }
 
     @Override

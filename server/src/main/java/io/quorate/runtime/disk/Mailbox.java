@@ -15,10 +15,13 @@ public final class Mailbox<T> {
     private final Condition notEmpty = lock.newCondition();
     private final long limit;
     private final ToLongFunction<T> weightOf;
-    private final ArrayDeque<T> queue = new ArrayDeque<>();
+    private final ArrayDeque<Batch<T>> queue = new ArrayDeque<>();
     private final AtomicLong weight = new AtomicLong();
     private boolean closed;
     private boolean woken;
+
+    /// The items of one {@link #add}. They stay together, so that the lock is not held for each.
+    private record Batch<T>(List<T> items, long weight) {}
 
     /// @param limit the total weight of queued items at which {@link #hasRoom} becomes false
     public Mailbox(long limit, ToLongFunction<T> weightOf) {
@@ -31,14 +34,15 @@ public final class Mailbox<T> {
         if (items.isEmpty()) {
             return;
         }
+        long added = 0;
+        for (T item : items) {
+            added += weightOf.applyAsLong(item);
+        }
+        Batch<T> batch = new Batch<>(new ArrayList<>(items), added);
         lock.lock();
         try {
             if (!closed) {
-                long added = 0;
-                for (T item : items) {
-                    queue.addLast(item);
-                    added += weightOf.applyAsLong(item);
-                }
+                queue.addLast(batch);
                 weight.addAndGet(added);
                 notEmpty.signal();
             }
@@ -60,17 +64,40 @@ public final class Mailbox<T> {
                 notEmpty.awaitUninterruptibly();
             }
             woken = false;
-            List<T> taken = new ArrayList<>();
+            List<T> taken = List.of();
             long takenWeight = 0;
             while (takenWeight < batchWeight && !queue.isEmpty()) {
-                taken.add(queue.removeFirst());
-                takenWeight += weightOf.applyAsLong(taken.getLast());
+                Batch<T> next = removeFirst(batchWeight - takenWeight);
+                if (taken.isEmpty()) {
+                    taken = next.items();
+                } else {
+                    taken.addAll(next.items());
+                }
+                takenWeight += next.weight();
             }
             weight.addAndGet(-takenWeight);
             return taken;
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Removes the oldest batch, or only as many of its items as reach `wantedWeight`.
+    private Batch<T> removeFirst(long wantedWeight) {
+        Batch<T> first = queue.removeFirst();
+        if (first.weight() <= wantedWeight) {
+            return first;
+        }
+        List<T> items = first.items();
+        int count = 0;
+        long removed = 0;
+        while (removed < wantedWeight) {
+            removed += weightOf.applyAsLong(items.get(count++));
+        }
+        if (count < items.size()) {
+            queue.addFirst(new Batch<>(items.subList(count, items.size()), first.weight() - removed));
+        }
+        return new Batch<>(new ArrayList<>(items.subList(0, count)), removed);
     }
 
     /// Makes the current or the next {@link #take} return, even without items.

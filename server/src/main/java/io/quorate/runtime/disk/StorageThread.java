@@ -102,7 +102,10 @@ public final class StorageThread {
     }
 
     public void add(List<Effect.StorageCommand> commands) {
-        if (oldestNanos == 0 && !commands.isEmpty()) {
+        if (commands.isEmpty()) {
+            return;
+        }
+        if (oldestNanos == 0) {
             oldestNanos = System.nanoTime();
         }
         pendingCommands.addAndGet(commands.size());
@@ -122,7 +125,16 @@ public final class StorageThread {
                 && commands.size() <= MAX_INLINE_TXNS
                 && lastFlushNanos < MAX_INLINE_FLUSH_NANOS
                 && pendingCommands.get() == 0
-                && commands.stream().allMatch(Effect.Append.class::isInstance);
+                && areAppends(commands);
+    }
+
+    private static boolean areAppends(List<Effect.StorageCommand> commands) {
+        for (Effect.StorageCommand command : commands) {
+            if (!(command instanceof Effect.Append)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Executes the commands on the calling thread, which must be the thread that calls {@link #add}. Allowed

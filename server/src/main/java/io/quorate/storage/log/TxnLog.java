@@ -9,6 +9,8 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,20 @@ public final class TxnLog {
 
     private static final int INITIAL_BUFFER_BYTES = 4 * 1024;
 
+    /// A larger txn is passed to a buffered output as it is.
+    private static final int MAX_COPIED_BYTES = 1024;
+
     private final Disk disk;
     private final Path directory;
     private final LogSettings settings;
     private final Runnable onNewFile;
-    private final JuteWriter unwritten = new JuteWriter(INITIAL_BUFFER_BYTES);
+    private final JuteWriter records = new JuteWriter(INITIAL_BUFFER_BYTES);
     private final Adler32 adler = new Adler32();
+
+    /// The encoded txns of the next flush, and the size of their records.
+    private final List<byte[]> unwritten = new ArrayList<>();
+
+    private long unwrittenBytes;
 
     private @Nullable Precondition precondition;
     private @Nullable Zxid last;
@@ -85,27 +95,23 @@ public final class TxnLog {
         Zxid zxid = txn.zxid();
         byte[] entry = txn.encoded();
         Zxid previous = last;
-        Invariant.check(previous != null, "%s is appended before the log has been loaded", zxid);
-        if (previous != null) {
-            Invariant.check(zxid.follows(previous), "%s is appended to a log that ends at %s", zxid, previous);
+        if (previous == null) {
+            throw Invariant.violation("%s is appended before the log has been loaded", zxid);
         }
-        Invariant.check(
-                entry.length > 0 && entry.length <= settings.maxRecordBytes(),
-                "txn %s has %s bytes, expected 1 to %s",
-                zxid,
-                entry.length,
-                settings.maxRecordBytes());
-        adler.reset();
-        adler.update(entry);
-        unwritten.writeLong(adler.getValue());
-        unwritten.writeInt(entry.length);
-        unwritten.writeBytes(entry);
-        unwritten.writeByte(LogFile.END_OF_RECORD);
+        if (!zxid.follows(previous)) {
+            throw Invariant.violation("%s is appended to a log that ends at %s", zxid, previous);
+        }
+        if (entry.length == 0 || entry.length > settings.maxRecordBytes()) {
+            throw Invariant.violation(
+                    "txn %s has %s bytes, expected 1 to %s", zxid, entry.length, settings.maxRecordBytes());
+        }
+        unwritten.add(entry);
+        unwrittenBytes += LogFile.RECORD_HEADER_BYTES + entry.length + 1L;
         if (firstUnwritten == null) {
             firstUnwritten = zxid;
         }
         last = zxid;
-        return unwritten.size() >= LogFile.BATCH_BYTES;
+        return unwrittenBytes >= LogFile.BATCH_BYTES;
     }
 
     /// Returns once all appended txns are durable.
@@ -216,7 +222,8 @@ public final class TxnLog {
             precondition = null;
         }
         Invariant.check(!disk.exists(newFile.path()), "%s exists although %s is new", newFile, first);
-        Disk.Output output = disk.create(newFile.path());
+        boolean isSyncedAndExtended = settings.forceSync() && settings.preallocBytes() > 0;
+        Disk.Output output = isSyncedAndExtended ? disk.createLog(newFile.path()) : disk.create(newFile.path());
         file = output;
         JuteWriter header = new JuteWriter(LogFile.HEADER_BYTES);
         header.writeInt(LogFile.MAGIC);
@@ -229,19 +236,42 @@ public final class TxnLog {
         fileUsedBytes = 0;
         fileSizeBytes = LogFile.HEADER_BYTES;
         // Extend the file first, so that sectors lost in a crash read as zeros; see LogTail.
-        preallocate(output, LogFile.HEADER_BYTES + unwritten.size());
+        preallocate(output, LogFile.HEADER_BYTES + unwrittenBytes);
         output.write(header.buffer(), 0, header.size());
         fileUsedBytes = header.size();
         return output;
     }
 
     private void write(Disk.Output output) throws IOException {
-        preallocate(output, fileUsedBytes + unwritten.size());
-        output.write(unwritten.buffer(), 0, unwritten.size());
-        fileUsedBytes += unwritten.size();
+        preallocate(output, fileUsedBytes + unwrittenBytes);
+        for (byte[] entry : unwritten) {
+            writeRecord(output, entry);
+        }
+        passRecords(output);
+        fileUsedBytes += unwrittenBytes;
         preallocatedBytes = Math.max(0, fileSizeBytes - fileUsedBytes);
-        unwritten.reset();
+        unwritten.clear();
+        unwrittenBytes = 0;
         firstUnwritten = null;
+    }
+
+    private void writeRecord(Disk.Output output, byte[] entry) throws IOException {
+        adler.reset();
+        adler.update(entry);
+        records.writeLong(adler.getValue());
+        records.writeInt(entry.length);
+        if (entry.length > MAX_COPIED_BYTES && output.isBuffered()) {
+            passRecords(output);
+            output.write(entry, 0, entry.length);
+        } else {
+            records.writeBytes(entry);
+        }
+        records.writeByte(LogFile.END_OF_RECORD);
+    }
+
+    private void passRecords(Disk.Output output) throws IOException {
+        output.write(records.buffer(), 0, records.size());
+        records.reset();
     }
 
     private void preallocate(Disk.Output output, long neededBytes) throws IOException {

@@ -1,0 +1,227 @@
+package io.quorate.storage;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A log file that is written with direct I/O. For a flush of 1 MB, that takes a quarter of the CPU time that the
+/// page cache takes.
+///
+/// Direct I/O writes whole blocks. So a sync pads the last block with zeros, and the next one writes that block
+/// again, as the page cache does. The sync is still needed: it flushes the cache of the device.
+///
+/// A flush that allocates a block must also write metadata, which doubles the latency of a small flush. So while
+/// flushes are small, zeros are written ahead of them. They replace a hole, and change nothing that a reader sees.
+final class DirectOutput implements Disk.Output {
+    static final int BLOCK_BYTES = 4096;
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectOutput.class);
+
+    /// These overwrite blocks in place, and show direct writes to readers that use the page cache.
+    private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
+
+    private static final int MIN_BUFFER_BYTES = 64 << 10;
+
+    /// Holds a full batch of the log. More is written in parts.
+    static final int MAX_BUFFER_BYTES = 1280 << 10;
+
+    /// For larger flushes, writing each byte twice takes longer than allocating blocks.
+    private static final int MAX_SMALL_FLUSH_BYTES = 32 << 10;
+
+    /// The zeros are for about this many flushes.
+    private static final int FLUSHES_AHEAD = 16;
+
+    private static final int MIN_AHEAD_BYTES = 64 << 10;
+    private static final int MAX_AHEAD_BYTES = 256 << 10;
+
+    private static final ByteBuffer ZEROS = alignedBuffer(MAX_AHEAD_BYTES);
+
+    private final FileChannel channel;
+
+    /// The same file. A channel can only extend a file by writing, and the size need not be whole blocks.
+    private final RandomAccessFile file;
+
+    private final AtomicReference<@Nullable ByteBuffer> spare;
+
+    /// The content of the file from `bufferOffset` on, up to the buffer's position.
+    private ByteBuffer buffer;
+
+    /// A multiple of the block size.
+    private long bufferOffset;
+
+    /// The file has all content before this offset.
+    private long writtenBytes;
+
+    /// The end of the blocks that have been written, with content or with zeros.
+    private long allocatedBytes = BLOCK_BYTES;
+
+    private long sizeBytes = BLOCK_BYTES;
+
+    /// A moving average.
+    private long flushBytes;
+
+    private DirectOutput(FileChannel channel, RandomAccessFile file, AtomicReference<@Nullable ByteBuffer> spare) {
+        this.channel = channel;
+        this.file = file;
+        this.spare = spare;
+        ByteBuffer reused = spare.getAndSet(null);
+        buffer = reused == null ? alignedBuffer(MIN_BUFFER_BYTES) : reused.clear();
+    }
+
+    /// Creates a file with one block of zeros, which proves that direct writes work.
+    ///
+    /// @param spare passes the buffer from one file to the next, as only a garbage collection would free it
+    /// @return null if direct I/O is not available; the file may then exist
+    static @Nullable DirectOutput tryCreate(Path path, AtomicReference<@Nullable ByteBuffer> spare) throws IOException {
+        FileChannel channel = null;
+        try {
+            FileStore store = Files.getFileStore(path.toAbsolutePath().resolveSibling("."));
+            if (!FILE_SYSTEMS.contains(store.type()) || BLOCK_BYTES % store.getBlockSize() != 0) {
+                return null;
+            }
+            channel = FileChannel.open(
+                    path,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    directOption());
+            writeFully(channel, ZEROS.slice(0, BLOCK_BYTES), 0);
+            return new DirectOutput(channel, new RandomAccessFile(path.toFile(), "rw"), spare);
+        } catch (IOException | UnsupportedOperationException | ReflectiveOperationException refusal) {
+            LOG.debug("Writing {} without direct I/O: {}", path, refusal.toString());
+            if (channel != null) {
+                channel.close();
+            }
+            return null;
+        }
+    }
+
+    /// The option is in the module `jdk.unsupported`, which a Java runtime may lack.
+    private static OpenOption directOption() throws ReflectiveOperationException {
+        return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                .getField("DIRECT")
+                .get(null);
+    }
+
+    @Override
+    public boolean isBuffered() {
+        return true;
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        int done = 0;
+        while (length - done > buffer.remaining()) {
+            int part = buffer.remaining();
+            buffer.put(bytes, offset + done, part);
+            done += part;
+            makeRoom();
+        }
+        buffer.put(bytes, offset + done, length - done);
+    }
+
+    private void makeRoom() throws IOException {
+        if (buffer.capacity() < MAX_BUFFER_BYTES) {
+            buffer = alignedBuffer(Math.min(4 * buffer.capacity(), MAX_BUFFER_BYTES))
+                    .put(buffer.flip());
+        } else {
+            writeBuffer();
+        }
+    }
+
+    @Override
+    public void extendTo(long newSizeBytes) throws IOException {
+        if (Math.max(sizeBytes, allocatedBytes) < newSizeBytes) {
+            file.setLength(newSizeBytes);
+            sizeBytes = newSizeBytes;
+        }
+    }
+
+    @Override
+    public void truncateTo(long newSizeBytes) throws IOException {
+        writeBuffer();
+        channel.truncate(newSizeBytes);
+        sizeBytes = Math.min(sizeBytes, newSizeBytes);
+    }
+
+    @Override
+    public void sync() throws IOException {
+        long allocatedBefore = allocatedBytes;
+        flushBytes += (bufferOffset + buffer.position() - writtenBytes - flushBytes) / 8;
+        writeBuffer();
+        if (allocatedBytes > allocatedBefore && flushBytes <= MAX_SMALL_FLUSH_BYTES) {
+            writeZerosAhead();
+        }
+        channel.force(false);
+    }
+
+    /// Writes the buffer, and keeps only its last block, if that is incomplete.
+    private void writeBuffer() throws IOException {
+        int used = buffer.position();
+        if (bufferOffset + used == writtenBytes) {
+            return;
+        }
+        int padded = wholeBlocks(used + BLOCK_BYTES - 1L);
+        buffer.put(used, ZEROS, 0, padded - used);
+        writeFully(channel, buffer.limit(padded).position(0), bufferOffset);
+        writtenBytes = bufferOffset + used;
+        allocatedBytes = Math.max(allocatedBytes, bufferOffset + padded);
+        int complete = wholeBlocks(used);
+        buffer.clear();
+        if (complete > 0) {
+            buffer.put(0, buffer, complete, used - complete);
+            bufferOffset += complete;
+        }
+        buffer.position(used - complete);
+    }
+
+    private void writeZerosAhead() {
+        long wanted = Math.clamp(FLUSHES_AHEAD * flushBytes, MIN_AHEAD_BYTES, MAX_AHEAD_BYTES);
+        int length = wholeBlocks(Math.clamp(sizeBytes - allocatedBytes, 0, wanted));
+        try {
+            writeFully(channel, ZEROS.slice(0, length), allocatedBytes);
+        } catch (IOException failure) {
+            // A nearly full disk may still have room for txns. If the disk has failed, their write or sync fails too.
+            LOG.debug("Cannot write zeros ahead of the log: {}", failure.toString());
+        }
+        allocatedBytes += length;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (channel.isOpen()) {
+            try (channel;
+                    file) {
+                writeBuffer();
+            }
+            spare.set(buffer);
+            buffer = ByteBuffer.allocate(0);
+        }
+    }
+
+    private static void writeFully(FileChannel channel, ByteBuffer bytes, long offset) throws IOException {
+        while (bytes.hasRemaining()) {
+            channel.write(bytes, offset + bytes.position());
+        }
+    }
+
+    /// Rounds down.
+    private static int wholeBlocks(long bytes) {
+        return (int) (bytes & -BLOCK_BYTES);
+    }
+
+    private static ByteBuffer alignedBuffer(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES - 1).alignedSlice(BLOCK_BYTES);
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DirectOutputTest {
+    private static final int BLOCK = DirectOutput.BLOCK_BYTES;
+
+    private final RealDisk disk = new RealDisk();
+    private final Random random = new Random(1);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void ext4AndXfsGetDirectWrites() throws IOException {
+        assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type()));
+        try (Disk.Output output = disk.createLog(directory.resolve("log"))) {
+            assertThat(output).isInstanceOf(DirectOutput.class);
+        }
+    }
+
+    @Test
+    void otherFileSystemsGetOrdinaryWrites() throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(directory.resolve("a.zip"), Map.of("create", "true"))) {
+            try (Disk.Output output = disk.createLog(zip.getPath("/log"))) {
+                assertThat(output).isNotInstanceOf(DirectOutput.class);
+                output.write(new byte[] {1, 2, 3}, 0, 3);
+                output.sync();
+            }
+            assertThat(Files.readAllBytes(zip.getPath("/log"))).containsExactly(1, 2, 3);
+        }
+    }
+
+    /// Each read also fills the page cache with blocks that the next write changes.
+    @Test
+    void afterEachSyncAReaderSeesTheContentAndThenZeros() throws IOException {
+        int full = DirectOutput.MAX_BUFFER_BYTES;
+        appendAndCompare("log", 2 * full + 300_016, 16, 200, BLOCK - 216, BLOCK, 1, 0, BLOCK - 2, 70_000, 2 * full, 9);
+    }
+
+    @Test
+    void zerosAheadDoNotExtendTheFile() throws IOException {
+        appendAndCompare("log", 5 * BLOCK + 16, 3000, 3000, 3000, 3000, 3000);
+    }
+
+    @Test
+    void theNextFileGetsNothingFromTheReusedBuffer() throws IOException {
+        appendAndCompare("first", 100_000, 30_000, 500);
+        appendAndCompare("second", 100_000, 10, 5000);
+    }
+
+    private void appendAndCompare(String name, int sizeBytes, int... lengths) throws IOException {
+        Path file = directory.resolve(name);
+        byte[] expected = new byte[sizeBytes];
+        int used = 0;
+        try (Disk.Output output = disk.createLog(file)) {
+            output.extendTo(sizeBytes);
+            for (int length : lengths) {
+                byte[] bytes = new byte[length];
+                random.nextBytes(bytes);
+                output.write(bytes, 0, length / 3);
+                output.write(bytes, length / 3, length - length / 3);
+                output.sync();
+                System.arraycopy(bytes, 0, expected, used, length);
+                used += length;
+                assertThat(Arrays.mismatch(Files.readAllBytes(file), expected))
+                        .as("the first difference after %s bytes", used)
+                        .isEqualTo(-1);
+            }
+            output.truncateTo(used);
+        }
+        assertThat(Arrays.mismatch(Files.readAllBytes(file), Arrays.copyOf(expected, used)))
+                .isEqualTo(-1);
+    }
+}

@@ -4,9 +4,13 @@ import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,36 +27,52 @@ public final class RecentTxns {
     /// A larger txn is not copied and becomes a chunk by itself.
     private static final int MAX_COPIED_BYTES = 1 << 11;
 
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
     private final int minCount;
     private final long maxBytes;
     private final long limitBytes;
 
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
-    /// The last evicted chunk, kept for reuse. A new chunk would live just long enough to be copied by the
+    /// The array of the last evicted chunk, kept for reuse. A new one would live just long enough to be copied by the
     /// garbage collector.
-    private @Nullable Chunk spare;
+    private byte @Nullable [] spare;
 
     private int count;
     private long bytes;
     private Zxid last = Zxid.UNKNOWN;
 
-    /// Length-prefixed txns between the position and the limit of `bytes`; or, if `single`, one txn without a prefix.
-    private record Chunk(ByteBuffer bytes, boolean single) {
-        int first() {
-            return bytes.position();
+    /// Length-prefixed txns between `first` and `end`; or, if `single`, one txn without a prefix.
+    private static final class Chunk {
+        final byte[] array;
+        final boolean single;
+        int first;
+        int end;
+        int count;
+
+        /// The size of the txns without their prefixes, and that of the last one.
+        int txnBytes;
+
+        int lastBytes;
+
+        Chunk(byte[] array, boolean single) {
+            this.array = array;
+            this.single = single;
         }
 
-        int end() {
-            return bytes.limit();
+        static Chunk of(byte[] encoded) {
+            Chunk chunk = new Chunk(encoded, true);
+            chunk.added(encoded.length);
+            return chunk;
         }
 
         private int prefixBytes() {
             return single ? 0 : Integer.BYTES;
         }
 
-        private int lengthAt(int at) {
-            return single ? end() : bytes.getInt(at);
+        int lengthAt(int at) {
+            return single ? end : (int) INT.get(array, at);
         }
 
         int next(int at) {
@@ -60,24 +80,47 @@ public final class RecentTxns {
         }
 
         Zxid zxidAt(int at) {
-            return new Zxid(bytes.getLong(at + prefixBytes() + TxnCodec.ZXID_OFFSET));
+            return new Zxid(ByteBuffer.wrap(array).getLong(at + prefixBytes() + TxnCodec.ZXID_OFFSET));
         }
 
         byte[] encodedAt(int at) {
-            byte[] encoded = new byte[lengthAt(at)];
-            bytes.get(at + prefixBytes(), encoded);
-            return encoded;
+            return Arrays.copyOfRange(array, at + prefixBytes(), next(at));
         }
 
         boolean hasRoomFor(int length) {
-            return !single && bytes.capacity() - bytes.limit() >= length;
+            return array.length - end >= length;
         }
 
         void add(byte[] encoded) {
-            int end = bytes.limit();
-            bytes.limit(end + Integer.BYTES + encoded.length)
-                    .putInt(end, encoded.length)
-                    .put(end + Integer.BYTES, encoded);
+            INT.set(array, end, encoded.length);
+            System.arraycopy(encoded, 0, array, end + Integer.BYTES, encoded.length);
+            added(encoded.length);
+        }
+
+        private void added(int length) {
+            end += prefixBytes() + length;
+            count++;
+            txnBytes += length;
+            lastBytes = length;
+        }
+
+        /// @return the size of the removed txn
+        int removeFirst() {
+            int length = lengthAt(first);
+            first = next(first);
+            count--;
+            txnBytes -= length;
+            return length;
+        }
+
+        /// A copy without free space.
+        Chunk trimmed() {
+            Chunk copy = new Chunk(Arrays.copyOfRange(array, first, end), false);
+            copy.end = end - first;
+            copy.count = count;
+            copy.txnBytes = txnBytes;
+            copy.lastBytes = lastBytes;
+            return copy;
         }
     }
 
@@ -94,64 +137,66 @@ public final class RecentTxns {
         byte[] encoded = txn.encoded();
         if (encoded.length > MAX_COPIED_BYTES) {
             trimLastChunk();
-            chunks.addLast(new Chunk(ByteBuffer.wrap(encoded), true));
+            chunks.addLast(Chunk.of(encoded));
         } else {
             chunkFor(Integer.BYTES + encoded.length).add(encoded);
         }
         last = txn.zxid();
         count++;
         bytes += encoded.length;
-        while ((count > minCount && bytes > maxBytes) || (count > 1 && bytes > limitBytes)) {
-            evictOldest();
+        evictChunks();
+    }
+
+    private boolean exceedsLimits(int txns, long txnBytes) {
+        return (txns > minCount && txnBytes > maxBytes) || (txns > 1 && txnBytes > limitBytes);
+    }
+
+    /// Evicts the chunks in which even the last txn is beyond the limits. This reads none of their bytes, which
+    /// have long left the processor's cache.
+    private void evictChunks() {
+        Chunk oldest = chunks.peekFirst();
+        while (oldest != null && exceedsLimits(count - oldest.count + 1, bytes - oldest.txnBytes + oldest.lastBytes)) {
+            chunks.removeFirst();
+            count -= oldest.count;
+            bytes -= oldest.txnBytes;
+            if (!oldest.single && oldest.array.length == CHUNK_BYTES) {
+                spare = oldest.array;
+            }
+            oldest = chunks.peekFirst();
+        }
+    }
+
+    /// Evicts the remaining txns beyond the limits, which are all in the oldest chunk. Each query begins with this.
+    private void evictTxns() {
+        while (exceedsLimits(count, bytes)) {
+            bytes -= chunks.getFirst().removeFirst();
+            count--;
         }
     }
 
     /// Otherwise each small txn between two large ones would keep a whole chunk, which no limit counts.
     private void trimLastChunk() {
         Chunk open = chunks.peekLast();
-        if (open != null && !open.single() && open.bytes().capacity() == CHUNK_BYTES) {
-            byte[] used = new byte[open.end() - open.first()];
-            open.bytes().get(open.first(), used);
+        if (open != null && !open.single && open.array.length == CHUNK_BYTES) {
             chunks.removeLast();
-            chunks.addLast(new Chunk(ByteBuffer.wrap(used), false));
-            spare = open;
+            chunks.addLast(open.trimmed());
+            spare = open.array;
         }
     }
 
     /// The size of the arrays that hold the txns.
     long allocatedBytes() {
-        return chunks.stream().mapToLong(chunk -> chunk.bytes().capacity()).sum();
+        return chunks.stream().mapToLong(chunk -> chunk.array.length).sum();
     }
 
     private Chunk chunkFor(int length) {
         Chunk chunk = chunks.peekLast();
         if (chunk == null || !chunk.hasRoomFor(length)) {
-            chunk = emptyChunk();
+            chunk = new Chunk(spare == null ? new byte[CHUNK_BYTES] : spare, false);
+            spare = null;
             chunks.addLast(chunk);
         }
         return chunk;
-    }
-
-    private Chunk emptyChunk() {
-        Chunk reused = spare;
-        if (reused == null) {
-            return new Chunk(ByteBuffer.allocate(CHUNK_BYTES).limit(0), false);
-        }
-        spare = null;
-        reused.bytes().position(0).limit(0);
-        return reused;
-    }
-
-    private void evictOldest() {
-        Chunk chunk = chunks.getFirst();
-        int next = chunk.next(chunk.first());
-        bytes -= chunk.lengthAt(chunk.first());
-        count--;
-        chunk.bytes().position(next);
-        if (next == chunk.end()) {
-            chunks.removeFirst();
-            spare = chunk.single() || chunk.bytes().capacity() != CHUNK_BYTES ? spare : chunk;
-        }
     }
 
     public void clear() {
@@ -166,15 +211,17 @@ public final class RecentTxns {
 
     /// @throws java.util.NoSuchElementException if the cache is empty
     public Zxid first() {
+        evictTxns();
         Chunk chunk = chunks.getFirst();
-        return chunk.zxidAt(chunk.first());
+        return chunk.zxidAt(chunk.first);
     }
 
     /// The last cached zxid that is not after `zxid`; {@link Zxid#ZERO} if there is none.
     public Zxid lastUpTo(Zxid zxid) {
+        evictTxns();
         Zxid found = Zxid.ZERO;
         for (Chunk chunk : chunks) {
-            for (int at = chunk.first(); at < chunk.end(); at = chunk.next(at)) {
+            for (int at = chunk.first; at < chunk.end; at = chunk.next(at)) {
                 Zxid current = chunk.zxidAt(at);
                 if (current.isAfter(zxid)) {
                     return found;
@@ -187,9 +234,10 @@ public final class RecentTxns {
 
     /// The cached txns after `zxid`, oldest first.
     public List<LoggedTxn> after(Zxid zxid) {
+        evictTxns();
         List<LoggedTxn> txns = new ArrayList<>();
         for (Chunk chunk : chunks) {
-            for (int at = chunk.first(); at < chunk.end(); at = chunk.next(at)) {
+            for (int at = chunk.first; at < chunk.end; at = chunk.next(at)) {
                 if (chunk.zxidAt(at).isAfter(zxid)) {
                     txns.add(TxnCodec.decode(chunk.encodedAt(at)));
                 }

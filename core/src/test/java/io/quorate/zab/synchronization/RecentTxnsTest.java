@@ -38,6 +38,20 @@ final class RecentTxnsTest {
     }
 
     @Test
+    void limitsAreExactWithinAChunk() {
+        int txnBytes = txn(1, 100).encoded().length;
+        RecentTxns recent = new RecentTxns(MIN_COUNT, 1000L * txnBytes, Long.MAX_VALUE);
+        for (int counter = 1; counter <= 3000; counter++) {
+            recent.add(txn(counter, 100));
+            if (counter % 7 == 0) {
+                assertThat(recent.first()).isEqualTo(Zxid.of(1, Math.max(1, counter - 999)));
+            }
+        }
+        assertThat(recent.lastUpTo(Zxid.of(1, 2000))).isEqualTo(Zxid.ZERO);
+        assertThat(recent.after(Zxid.ZERO)).hasSize(1000);
+    }
+
+    @Test
     void hardLimitEvictsAllButTheLastTxn() {
         RecentTxns recent = new RecentTxns(MIN_COUNT, 200_000, 1_000_000);
         for (int counter = 1; counter <= MIN_COUNT; counter++) {

@@ -5,6 +5,7 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.Flood;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
@@ -89,6 +90,12 @@ final class OneServerTest {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
         Load load = testbed.closing(new Load(ensemble));
         Member victim = inRole(ensemble, role);
+        if (fault.target() == Target.NEWEST_LOG) {
+            // Each flush rewrites the last block, which would undo the damage in a short log.
+            try (StockClient client = StockClient.connect(victim)) {
+                Flood.create(client.zk(), "/several-blocks", 200);
+            }
+        }
         Path file = fault.applyTo(victim.data(), victim.data());
         Eventually.passes(victim + " repairs its files", () -> {
             if (fault.target() == Target.HISTORY_END) {

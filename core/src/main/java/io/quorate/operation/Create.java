@@ -50,7 +50,7 @@ final class Create {
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        int counter = parent.storedStat().cversion();
+        int counter = parent.createdChildren();
         String path = mode.isSequential() ? requestedPath + sequence(counter) : requestedPath;
         ErrorCode error = validate(path, parent, caller, context);
         if (error == ErrorCode.OK) {
@@ -99,7 +99,7 @@ final class Create {
         if (!ZnodePath.isValid(path) || QuotaValidation.isInvalidLimitsPath(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        if (path.equals(ZnodePath.ROOT) || context.tree().findChildForUpdate(path) != null) {
+        if (path.equals(ZnodePath.ROOT) || context.tree().findForCreation(path) != null) {
             return ErrorCode.NODE_EXISTS;
         }
         return parent.isEphemeral() ? ErrorCode.NO_CHILDREN_FOR_EPHEMERALS : ErrorCode.OK;

@@ -27,7 +27,7 @@ final class Delete {
         if (!context.allows(parent, Acl.DELETE, caller)) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
-        Znode znode = context.tree().findChildForUpdate(path);
+        Znode znode = context.tree().findForUpdate(path);
         if (znode == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }

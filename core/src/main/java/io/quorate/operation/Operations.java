@@ -30,14 +30,14 @@ public final class Operations {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         return switch (request) {
+            case Request.SetData setData -> SetData.prepare(setData, caller, context);
             case Request.Create create
             when create.op() == OpCode.CREATE_IF_NOT_EXISTS ->
                 NoOp.standalone(CreateIfNotExists.prepare(create, caller, context));
+            case Request.Create create -> Create.prepare(create, caller, context);
             case Request.TryRemove remove -> NoOp.standalone(TryRemove.prepare(remove, caller, context));
             case Request.RemoveRecursive remove -> RemoveRecursive.prepare(remove, caller, context);
-            case Request.Create create -> Create.prepare(create, caller, context);
             case Request.Delete delete -> Delete.prepare(delete, caller, context);
-            case Request.SetData setData -> SetData.prepare(setData, caller, context);
             case Request.SetAcl setAcl -> SetAcl.prepare(setAcl, caller, context);
             case Request.Multi multi -> Multi.prepare(multi, caller, context);
             case Request.CreateSession(int timeoutMillis) -> new Txn.CreateSession(timeoutMillis);

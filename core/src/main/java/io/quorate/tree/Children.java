@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/// The immutable set of a znode's children, ordered by the bytes of their names. Names are not stored
-/// separately but read from the children. Larger pages are searched through their {@link NamePrefixes}.
+/// The set of a znode's children, ordered by the bytes of their names. It is immutable, except for its {@link
+/// OwnedPages}. Names are not stored separately but read from the children.
 ///
 /// Most children are stored {@linkplain Znode#packed packed} as byte arrays and unpacked on access, which saves
 /// one object each. A separator is a packed znode truncated after its name.
@@ -57,23 +57,8 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
 
     @Override
     int search(Object[] page, int stride, Object probe) {
-        int entries = entryCount(page, stride);
-        byte[] prefixes = (byte[]) page[0];
-        if (prefixes == null) {
-            return search(page, stride, probe, 0, entries);
-        }
         ZnodeName name = (ZnodeName) probe;
-        int order = NamePrefixes.comparePrefix(name, prefixes);
-        if (order != 0) {
-            return order < 0 ? -1 : -entries - 1;
-        }
-        int head = NamePrefixes.head(name, prefixes);
-        int from = NamePrefixes.lowerBound(prefixes, head);
-        int to = from;
-        while (to < entries && NamePrefixes.at(prefixes, to) == head) {
-            to++;
-        }
-        return search(page, stride, probe, from, to);
+        return NameSearch.inPage(page, stride, name.bytes(), name.from(), name.to());
     }
 
     @Override
@@ -113,31 +98,115 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
 
     @Nullable
     Znode get(ZnodeName name) {
-        Object packed = lookup(name);
+        Object packed = packedChild(name.bytes(), name.from(), name.to());
         return packed == null ? null : Znode.unpacked(packed);
     }
 
-    Znode at(long position) {
-        return Znode.unpacked(keyAt(position));
+    /// Returns the packed child whose name is in `name` from `from` to `to` (exclusive), or null.
+    @Nullable
+    Object packedChild(byte[] name, int from, int to) {
+        Object[] page = root;
+        for (int level = height; level > 0; level--) {
+            page = childPage(page, NameSearch.inBranch(page, name, from, to));
+        }
+        int i = NameSearch.inPage(page, 1, name, from, to);
+        return i < 0 ? null : key(page, 1, i);
     }
 
-    /// Returns a copy with `child` inserted or replaced at `position`.
-    Children withAt(long position, Znode child) {
-        return withEntryAt(position, child.packed());
+    /// Like {@link #positionOf(Object)}, for the name in `name` from `from` to `to` (exclusive).
+    long positionOf(byte[] name, int from, int to) {
+        Object[] page = root;
+        long position = 0;
+        for (int level = height; level > 0; level--) {
+            int i = NameSearch.inBranch(page, name, from, to);
+            position = (position | i) << POSITION_BITS;
+            page = childPage(page, i);
+        }
+        int i = NameSearch.inPage(page, 1, name, from, to);
+        return i >= 0 ? position | i : ~(position | ~i);
+    }
+
+    /// Like {@link #positionOf(byte[], int, int)}, but needs only one comparison if the name is greater than all
+    /// others, as is usual for sequential znodes.
+    long positionOfLikelyLast(byte[] name, int from, int to) {
+        Object[] page = root;
+        long position = 0;
+        for (int level = height; level > 0; level--) {
+            int last = entryCount(page, BRANCH_STRIDE) - 1;
+            position = (position | last) << POSITION_BITS;
+            page = childPage(page, last);
+        }
+        int entries = entryCount(page, 1);
+        boolean isLast = entries == 0 || NameSearch.compare(name, from, to, key(page, 1, entries - 1)) > 0;
+        return isLast ? ~(position | entries) : positionOf(name, from, to);
+    }
+
+    Znode at(long position) {
+        return Znode.unpacked(key(leafAt(position), 1, indexAt(position, 0)));
+    }
+
+    /// Returns the set in which `child` replaces the one of the same name at `position`. That is this set if a page
+    /// was changed in place.
+    ///
+    /// @param place the {@linkplain OwnedPages#placeBelow hash of the parent's place}
+    Children replacedAt(long position, Znode child, OwnedPages owned, int place) {
+        Object[] page = put(root, height, 0, position, child.packed(), owned, place);
+        if (isSamePage(page, root)) {
+            return this;
+        }
+        Children changed = new Children(page, height, size());
+        changed.names = names;
+        return changed;
+    }
+
+    /// Returns the set with `child` inserted at the negative position `vacancy`. If `owned` has pages of this set,
+    /// only the result may be used afterwards.
+    Children insertedAt(long vacancy, Znode child, OwnedPages owned, int place) {
+        long position = ~vacancy;
+        Object[] leaf = leafAt(position);
+        return entryCount(leaf, 1) == MAX_ENTRIES
+                ? withEntryAt(vacancy, child.packed())
+                : withLeaf(with(leaf, indexAt(position, 0), child.packed()), position, size() + 1, owned, place);
+    }
+
+    /// Like {@link #insertedAt}, but removes the child at `position`.
+    Children removedAt(long position, OwnedPages owned, int place) {
+        Object[] leaf = leafAt(position);
+        return entryCount(leaf, 1) <= MERGE_THRESHOLD
+                ? withoutEntryAt(position)
+                : withLeaf(without(leaf, 1, indexAt(position, 0)), position, size() - 1, owned, place);
+    }
+
+    private Children withLeaf(Object[] leaf, long position, int otherSize, OwnedPages owned, int place) {
+        return new Children(height == 0 ? leaf : put(root, height, 1, position, leaf, owned, place), height, otherSize);
+    }
+
+    /// Stores `value` in the entry of `position` at the level `lowest`, and returns `page` or its copy. This is the
+    /// only place where a page is changed after it has become part of a tree.
+    @SuppressWarnings("ReferenceEquality") // the page below was changed in place
+    private static Object[] put(
+            Object[] page, int level, int lowest, long position, Object value, OwnedPages owned, int place) {
+        int i = indexAt(position, level);
+        int slot = FIRST_ENTRY + (level == 0 ? i : BRANCH_STRIDE * i + 1);
+        Object stored =
+                level == lowest ? value : put(childPage(page, i), level - 1, lowest, position, value, owned, place);
+        if (stored == page[slot]) {
+            return page;
+        }
+        // Neighbors get consecutive numbers, so that they do not displace each other.
+        int pageNumber = (int) (position >>> (POSITION_BITS * (level + 1)));
+        Object[] writable = owned.writable(page, OwnedPages.placeBelow(place, (long) level << Integer.SIZE) + pageNumber);
+        writable[slot] = stored;
+        return writable;
     }
 
     /// Returns a copy with `child` added. It replaces any child with the same name.
     Children with(Znode child) {
-        return withAt(positionOf(child.name()), child);
+        return withEntryAt(positionOf(child.name()), child.packed());
     }
 
     Children without(ZnodeName name) {
-        return withoutAt(positionOf(name));
-    }
-
-    /// Returns a copy without the child at `position`, if there is one.
-    Children withoutAt(long position) {
-        return withoutEntryAt(position);
+        return withoutEntryAt(positionOf(name));
     }
 
     /// All names, in ascending order.

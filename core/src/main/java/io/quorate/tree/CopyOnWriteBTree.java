@@ -25,17 +25,17 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
     static final int FIRST_ENTRY = 1;
 
     /// A page with fewer entries is merged with a neighbor if possible.
-    private static final int MERGE_THRESHOLD = MAX_ENTRIES / 4;
+    static final int MERGE_THRESHOLD = MAX_ENTRIES / 4;
 
     /// The maximum number of entries in a merged or bulk-loaded page. A full page would split on the next
     /// insertion.
     private static final int MAX_FILL = MAX_ENTRIES * 7 / 8;
 
     /// The number of bits per level in a position.
-    private static final int POSITION_BITS = 6;
+    static final int POSITION_BITS = 6;
 
     /// The number of array slots per branch entry.
-    private static final int BRANCH_STRIDE = 2;
+    static final int BRANCH_STRIDE = 2;
 
     final Object[] root;
     final int height;
@@ -131,43 +131,23 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return i >= 0 ? (position << POSITION_BITS) | i : ~((position << POSITION_BITS) | ~i);
     }
 
-    /// Like {@link #positionOf}, but needs only one comparison if `probe` is greater than all keys, as is usual
-    /// for sequential znodes.
-    final long positionOfLikelyLast(Object probe) {
-        Object[] page = root;
-        long position = 0;
-        for (int level = height; level > 0; level--) {
-            int last = entryCount(page, BRANCH_STRIDE) - 1;
-            position = (position << POSITION_BITS) | last;
-            page = childPage(page, last);
-        }
-        int stride = leafStride();
-        int entries = entryCount(page, stride);
-        boolean isLast = entries == 0 || compare(probe, key(page, stride, entries - 1)) > 0;
-        return isLast ? ~((position << POSITION_BITS) | entries) : positionOf(probe);
-    }
-
-    private static int indexAt(long position, int level) {
+    static int indexAt(long position, int level) {
         return (int) (position >>> (POSITION_BITS * level)) & ((1 << POSITION_BITS) - 1);
     }
 
-    final Object keyAt(long position) {
+    /// Returns the leaf that `position` is in.
+    final Object[] leafAt(long position) {
         Object[] page = root;
         for (int level = height; level > 0; level--) {
             page = childPage(page, indexAt(position, level));
         }
-        return key(page, leafStride(), indexAt(position, 0));
+        return page;
     }
 
     /// Returns the index of the entry in `page` that matches `probe`, or `-1 - insertionPoint`.
     int search(Object[] page, int stride, Object probe) {
-        return search(page, stride, probe, 0, entryCount(page, stride));
-    }
-
-    /// Binary search among the entries from `from` to `to` (exclusive).
-    final int search(Object[] page, int stride, Object probe, int from, int to) {
-        int low = from;
-        int high = to - 1;
+        int low = 0;
+        int high = entryCount(page, stride) - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
             int order = compare(probe, key(page, stride, middle));
@@ -332,7 +312,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
     }
 
     /// Returns a copy of `page` with `entry` inserted at index `i`.
-    private Object[] with(Object[] page, int i, Object... entry) {
+    final Object[] with(Object[] page, int i, Object... entry) {
         int at = FIRST_ENTRY + entry.length * i;
         Object[] copy = new Object[page.length + entry.length];
         System.arraycopy(page, FIRST_ENTRY, copy, FIRST_ENTRY, at - FIRST_ENTRY);
@@ -342,7 +322,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return copy;
     }
 
-    private Object[] without(Object[] page, int stride, int i) {
+    final Object[] without(Object[] page, int stride, int i) {
         int at = FIRST_ENTRY + stride * i;
         Object[] copy = new Object[page.length - stride];
         System.arraycopy(page, FIRST_ENTRY, copy, FIRST_ENTRY, at - FIRST_ENTRY);

@@ -48,8 +48,8 @@ public final class GrownSubtrees {
     /// for only one of them.
     public static List<SubtreeGrowth> of(Tree tree, Zxid since) {
         GrownSubtrees search = new GrownSubtrees(since);
-        long totalBytes = search.walk(tree.root(), Long.MAX_VALUE);
-        search.walk(tree.root(), totalBytes / MAX_SUBTREES + 1);
+        long totalBytes = search.walk(tree.sealedRoot(), Long.MAX_VALUE);
+        search.walk(tree.sealedRoot(), totalBytes / MAX_SUBTREES + 1);
         search.found.sort(Comparator.comparingLong(SubtreeGrowth::bytes).reversed());
         return List.copyOf(search.found);
     }

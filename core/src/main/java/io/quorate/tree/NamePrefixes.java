@@ -56,21 +56,27 @@ final class NamePrefixes {
 
     /// Returns 0 if `name` starts with the common prefix; otherwise how it compares with all names in the page.
     static int comparePrefix(ZnodeName name, byte[] prefixes) {
+        return comparePrefix(name.bytes(), name.from(), name.to(), prefixes);
+    }
+
+    static int comparePrefix(byte[] name, int from, int to, byte[] prefixes) {
         int prefixLength = prefixes[0];
-        int to = Math.min(name.to(), name.from() + prefixLength);
-        return Arrays.compareUnsigned(name.bytes(), name.from(), to, prefixes, 1, 1 + prefixLength);
+        return ZnodeName.compare(name, from, Math.min(to - from, prefixLength), prefixes, 1, prefixLength);
     }
 
     /// Returns the four bytes of `name` after the common prefix.
     static int head(ZnodeName name, byte[] prefixes) {
-        int from = name.from() + prefixes[0];
-        if (name.bytes().length - from >= Integer.BYTES) {
-            int padding = Math.max(0, Integer.BYTES - (name.to() - from));
-            return padding == Integer.BYTES ? 0 : (int) INT.get(name.bytes(), from) & (-1 << (Byte.SIZE * padding));
+        return head(name.bytes(), name.from(), name.to(), prefixes);
+    }
+
+    static int head(byte[] name, int from, int to, byte[] prefixes) {
+        int at = from + prefixes[0];
+        if (to - at >= Integer.BYTES) {
+            return (int) INT.get(name, at);
         }
         int head = 0;
-        for (int i = from; i < from + Integer.BYTES; i++) {
-            head = (head << Byte.SIZE) | (i < name.to() ? name.bytes()[i] & 0xFF : 0);
+        for (int i = at; i < at + Integer.BYTES; i++) {
+            head = (head << Byte.SIZE) | (i < to ? name[i] & 0xFF : 0);
         }
         return head;
     }
@@ -81,15 +87,17 @@ final class NamePrefixes {
 
     /// Returns the index of the first name whose head is not less than `head`.
     static int lowerBound(byte[] prefixes, int head) {
+        int first = offset(prefixes, 0);
+        int count = (prefixes.length - first) / Integer.BYTES;
+        long wanted = Integer.toUnsignedLong(head);
         int low = 0;
-        int high = (prefixes.length - offset(prefixes, 0)) / Integer.BYTES;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (Integer.compareUnsigned(at(prefixes, middle), head) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
+        while (count > 0) {
+            // Without a branch, which the processor would predict wrongly every other time.
+            int half = (count + 1) >>> 1;
+            long found = Integer.toUnsignedLong((int) INT.get(prefixes, first + Integer.BYTES * (low + half - 1)));
+            int isLess = (int) ((found - wanted) >> (Long.SIZE - 1));
+            low += half & isLess;
+            count >>>= 1;
         }
         return low;
     }

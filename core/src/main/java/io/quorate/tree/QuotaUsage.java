@@ -39,10 +39,10 @@ final class QuotaUsage {
 
     private void add(String path, long countDelta, long bytesDelta) {
         String prefix = Quota.longestPrefix(edit.quotas(), path);
-        ZnodeTrail trail = prefix == null ? null : edit.trailTo(Quota.usagePath(prefix));
-        QuotaText usage = trail == null ? null : QuotaText.parse(trail.last().data());
-        if (prefix != null && trail != null && usage != null) {
-            write(prefix, trail, usage.plus(countDelta, bytesDelta));
+        Znode znode = prefix == null ? null : edit.trail().moveTo(Quota.usagePath(prefix));
+        QuotaText usage = znode == null ? null : QuotaText.parse(znode.data());
+        if (znode != null && usage != null) {
+            write(znode, usage.plus(countDelta, bytesDelta));
         }
     }
 
@@ -52,15 +52,15 @@ final class QuotaUsage {
     }
 
     private void recount(String prefix) {
-        ZnodeTrail trail = edit.trailTo(Quota.usagePath(prefix));
-        if (trail != null) {
+        Znode znode = edit.trail().moveTo(Quota.usagePath(prefix));
+        if (znode != null) {
             SubtreeSize sum = SubtreeSize.of(ZnodeTrail.find(edit.root(), prefix));
-            write(prefix, trail, QuotaText.usage(sum.count, sum.bytes));
+            write(znode, QuotaText.usage(sum.count, sum.bytes));
         }
     }
 
-    private void write(String prefix, ZnodeTrail trail, QuotaText usage) {
-        edit.replace(trail, Quota.usagePath(prefix), trail.last().content().withData(usage.toBytes()));
+    private void write(Znode znode, QuotaText usage) {
+        edit.replace(znode, znode.withContent(znode.content().withData(usage.toBytes())));
     }
 
     /// The number of znodes and data bytes in a subtree.

@@ -1,6 +1,7 @@
 package io.quorate.tree;
 
 import io.quorate.model.Acl;
+import io.quorate.model.Invariant;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
@@ -11,13 +12,15 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The replicated state after some txn: the znodes and the session table. A tree is immutable and thread-safe.
-/// Applying a txn returns a new tree, and copies only the path to each changed znode. The only mutable fields
-/// are three caches that speed up the next txn or reads: `lastTrail`, `precomputed` and `lookahead`.
+/// The replicated state after some txn: the znodes and the session table. The content of a tree never changes.
+/// Applying a txn returns a new tree, and copies only the path to each changed znode. A tree is thread-safe, unless
+/// it comes from a {@link TreeDraft} and has not been {@linkplain #seal sealed}.
 public final class Tree implements SnapshotSource {
     private static final String CONFIG = "/zookeeper/config";
 
@@ -25,25 +28,20 @@ public final class Tree implements SnapshotSource {
     private static final long SNAPSHOT_BYTES_PER_ZNODE = 76;
 
     private final Zxid zxid;
-    private final Znode root;
-    private final OrderedMap<SessionId, Integer> sessions;
-    private final OrderedMap<SessionId, OrderedMap<String, Boolean>> ephemerals;
-    private final OrderedMap<String, Boolean> containers;
-    private final OrderedMap<String, Boolean> ttls;
-    private final OrderedMap<String, Boolean> quotas;
-    private final AclTable acls;
+    private final TreeIndexes indexes;
     private final long digest;
     private final int znodeCount;
-    private final int ephemeralCount;
     private final long dataSize;
     private final long znodeBytes;
-    private final long transientBytes;
-    private final long ttlsCreated;
-    private final long ttlsDeleted;
-    private final PastDigests pastDigests;
 
-    /// The trail to the znode that was last looked up for a write. Not synchronized: a stale value is harmless.
-    private @Nullable ZnodeTrail lastTrail;
+    /// Null while this tree is superseded.
+    private @Nullable Znode root;
+
+    /// The draft whose newest tree this is, or null.
+    private @Nullable TreeDraft draft;
+
+    /// How to get the znodes again; null if no txn can change their pages.
+    private @Nullable Origin origin;
 
     /// The outcome of the next txn, if already computed. Not synchronized: a stale value is harmless.
     private @Nullable Precomputed precomputed;
@@ -62,25 +60,16 @@ public final class Tree implements SnapshotSource {
         }
     }
 
-    Tree(Zxid zxid, TreeEdit edit, PastDigests pastDigests) {
+    private record Origin(Tree previous, TxnHeader header, Txn txn) {}
+
+    Tree(Zxid zxid, Znode root, TreeIndexes indexes, long digest, int znodeCount, long dataSize, long znodeBytes) {
         this.zxid = zxid;
-        this.root = edit.root();
-        this.sessions = edit.sessions();
-        this.ephemerals = edit.ephemerals();
-        this.containers = edit.containers();
-        this.ttls = edit.ttls();
-        this.quotas = edit.quotas();
-        this.acls = edit.acls();
-        this.digest = edit.digest();
-        this.znodeCount = edit.znodeCount();
-        this.ephemeralCount = edit.ephemeralCount();
-        this.dataSize = edit.dataSize();
-        this.znodeBytes = edit.znodeBytes();
-        this.transientBytes = edit.transientBytes();
-        this.ttlsCreated = edit.ttlsCreated();
-        this.ttlsDeleted = edit.ttlsDeleted();
-        this.pastDigests = pastDigests;
-        this.lastTrail = edit.lastTrail();
+        this.root = root;
+        this.indexes = indexes;
+        this.digest = digest;
+        this.znodeCount = znodeCount;
+        this.dataSize = dataSize;
+        this.znodeBytes = znodeBytes;
     }
 
     /// Returns the state before the first txn, which contains only the system znodes.
@@ -103,17 +92,72 @@ public final class Tree implements SnapshotSource {
     /// txn that was already applied is harmless.
     public Applied apply(TxnHeader header, Txn txn) {
         Precomputed cached = precomputed;
-        precomputed = null; // otherwise this tree would keep all later trees in memory
-        if (cached != null && cached.matches(header, txn)) {
-            return cached.applied;
+        if (cached != null) {
+            precomputed = null; // otherwise this tree would keep all later trees in memory
+            if (cached.matches(header, txn)) {
+                return cached.applied;
+            }
         }
-        TreeEdit edit = new TreeEdit(this);
-        TxnApplier applier = new TxnApplier(header, edit);
-        TxnResult result = applier.apply(txn);
-        // Advance the zxid only after a whole multi, because a snapshot's zxid implies that the txn is
-        // complete.
-        Tree after = new Tree(Zxid.max(zxid, header.zxid()), edit, pastDigests.and(header.zxid(), edit.digest()));
-        return new Applied(after, result, applier.changes());
+        return draft != null
+                ? draft.apply(this, header, txn)
+                : new TxnApplier(new TreeEdit(this)).applyTo(this, header, txn);
+    }
+
+    /// Makes this tree thread-safe, and returns it. Only the thread of its {@link TreeDraft} may seal it first.
+    public Tree seal() {
+        if (draft != null) {
+            draft.edit().releasePages();
+            draft = null;
+            origin = null;
+        } else if (root == null) {
+            rebuild();
+        }
+        return this;
+    }
+
+    boolean isNewest() {
+        return draft != null;
+    }
+
+    boolean hasCachedOutcome() {
+        return precomputed != null;
+    }
+
+    /// Seals this tree, and returns a copy that is the newest tree of `owner`.
+    Tree copyFor(TreeDraft owner) {
+        Tree copy = new Tree(zxid, seal().root(), indexes, digest, znodeCount, dataSize, znodeBytes);
+        copy.draft = owner;
+        return copy;
+    }
+
+    /// Makes `next`, the result of `txn`, the newest tree of the draft instead of this one.
+    void handOver(Tree next, TxnHeader header, Txn txn) {
+        next.draft = draft;
+        next.origin = new Origin(this, header, txn);
+        draft = null;
+        if (origin != null) {
+            root = null;
+            lookahead = null;
+        }
+    }
+
+    /// Applies the txns since the last sealed tree again.
+    private Znode rebuild() {
+        Deque<Origin> steps = new ArrayDeque<>();
+        Tree sealed = this;
+        while (sealed.origin != null) {
+            steps.push(sealed.origin);
+            sealed = sealed.origin.previous;
+        }
+        TxnApplier applier = new TxnApplier(new TreeEdit(sealed));
+        Tree rebuilt = sealed;
+        for (Origin step : steps) {
+            rebuilt = applier.applyTo(rebuilt, step.header, step.txn).tree();
+        }
+        Invariant.check(rebuilt.digest == digest, "the same txns have given both %s and %s", this, rebuilt);
+        root = rebuilt.root();
+        origin = null;
+        return root;
     }
 
     /// Caches the outcome of `multi`, whose `members` were already applied to this tree in order with `header`,
@@ -130,32 +174,31 @@ public final class Tree implements SnapshotSource {
     /// @param version the version of the configuration, which becomes the znode's mzxid
     public Tree withConfig(String configText, long version, long timeMillis) {
         TreeEdit edit = new TreeEdit(this);
-        ChildPath path = new ChildPath(CONFIG, "/zookeeper");
-        ZnodeTrail toParent = ZnodeTrail.to(root, path.parent());
-        if (toParent == null) {
+        ZnodeTrail trail = edit.trail();
+        boolean exists = trail.moveTo(CONFIG) != null;
+        Znode parent = trail.parent();
+        if (parent == null) {
             return this;
         }
-        if (toParent.child(path) == null) {
+        if (!exists) {
             // Snapshots of old ZooKeeper versions have no config znode.
-            Znode config = Znode.at(CONFIG, initialConfig());
-            edit.insert(toParent, path, config, toParent.last().childHistory());
+            edit.insert(parent, CONFIG, initialConfig(), OwnerType.NONE, parent.childHistory());
         }
-        ZnodeTrail trail = ZnodeTrail.to(edit.root(), CONFIG);
-        if (trail != null) {
-            byte[] text = configText.getBytes(StandardCharsets.UTF_8);
-            edit.replace(trail, CONFIG, trail.last().content().withData(text).modified(version, timeMillis, -1));
-        }
-        return new Tree(zxid, edit, pastDigests);
+        Znode config = Invariant.requireNonNull(trail.moveTo(CONFIG), "the config znode is missing");
+        edit.replace(config, config.modified(configText.getBytes(StandardCharsets.UTF_8), version, timeMillis, -1));
+        return edit.toTree(zxid);
     }
 
     /// Returns a copy without {@link #pastDigests}, for use when they were computed from a fuzzy snapshot.
     public Tree withoutPastDigests() {
-        return new Tree(zxid, new TreeEdit(this), PastDigests.none(zxid));
+        return withZxid(zxid);
     }
 
     /// Returns a copy with the same znodes and sessions, but the zxid `other`.
     public Tree withZxid(Zxid other) {
-        return new Tree(other, new TreeEdit(this), PastDigests.none(other));
+        TreeEdit edit = new TreeEdit(this);
+        edit.recordDigestsAfter(other);
+        return edit.toTree(other);
     }
 
     /// The text of `/zookeeper/config`; empty if there is none.
@@ -174,93 +217,82 @@ public final class Tree implements SnapshotSource {
     public @Nullable Znode find(String path) {
         Lookahead ahead = lookahead;
         int cached = ahead == null ? -1 : ahead.indexOf(path);
-        return ahead == null || cached < 0 ? ZnodeTrail.find(root, ZnodeTrail.toInternalPath(path)) : ahead.at(cached);
+        return ahead == null || cached < 0 ? ZnodeTrail.find(root(), path) : ahead.at(cached);
     }
 
     /// Looks up `paths` as a batch, which is faster than single lookups in a large tree. Later calls of {@link
     /// #find} with the same string instances, in the same order, use the results.
     public void lookAhead(List<String> paths) {
-        lookahead = Lookahead.of(root, paths);
+        lookahead = Lookahead.of(root(), paths);
     }
 
-    /// Like {@link #find}, for a znode whose content or children are about to change. Caches the trail, so that
-    /// {@link #apply} need not search again.
+    /// Like {@link #find}, for a znode that is about to change or be deleted, or whose children are. In a draft,
+    /// {@link #apply} then need not search again.
     public @Nullable Znode findForUpdate(String path) {
-        ZnodeTrail trail = ZnodeTrail.to(root, ZnodeTrail.toInternalPath(path), lastTrail);
-        lastTrail = trail;
-        return trail == null ? null : trail.last();
+        return draft == null ? find(path) : draft.edit().trail().moveTo(path);
     }
 
-    /// Like {@link #find}, for a znode that is about to be created or deleted. Fastest if its parent was the
-    /// last znode passed to {@link #findForUpdate}.
-    public @Nullable Znode findChildForUpdate(String path) {
-        ChildPath child = ChildPath.of(path);
-        ZnodeTrail toParent = child == null ? null : ZnodeTrail.to(root, child.parent(), lastTrail);
-        return child == null || toParent == null ? null : toParent.child(child);
-    }
-
-    /// The trail to the znode that {@link #findForUpdate} found last, or null.
-    @Nullable
-    ZnodeTrail lastTrail() {
-        return lastTrail;
+    /// Like {@link #findForUpdate}, for a znode that is about to be created.
+    public @Nullable Znode findForCreation(String path) {
+        return draft == null ? find(path) : draft.edit().trail().moveToNew(path);
     }
 
     /// The distinct ACLs in use, and the open ACL.
     public List<List<Acl>> recentAcls() {
-        return acls.lists();
+        return indexes.acls().lists();
     }
 
     /// The sessions, with their timeouts in milliseconds.
     @Override
     public OrderedMap<SessionId, Integer> sessions() {
-        return sessions;
+        return indexes.sessions();
     }
 
     @Override
     public int sessionCount() {
-        return sessions.size();
+        return sessions().size();
     }
 
     /// The paths of the ephemeral znodes of `session`, as keys.
     public OrderedMap<String, Boolean> ephemeralsOf(SessionId session) {
-        OrderedMap<String, Boolean> owned = ephemerals.get(session);
+        OrderedMap<String, Boolean> owned = ephemerals().get(session);
         return owned == null ? OrderedMap.empty() : owned;
     }
 
     /// The sessions that own ephemeral znodes.
     public Iterable<SessionId> ephemeralOwners() {
-        return ephemerals.keys();
+        return ephemerals().keys();
     }
 
     /// The paths of the containers, as keys.
     public OrderedMap<String, Boolean> containers() {
-        return containers;
+        return indexes.containers();
     }
 
     /// The number of TTL znodes created since this tree was loaded from a snapshot.
     public long ttlsCreated() {
-        return ttlsCreated;
+        return indexes.ttlsCreated();
     }
 
     /// The number of TTL znodes deleted since this tree was loaded from a snapshot.
     public long ttlsDeleted() {
-        return ttlsDeleted;
+        return indexes.ttlsDeleted();
     }
 
     /// The paths of the znodes with a TTL, as keys.
     public OrderedMap<String, Boolean> ttls() {
-        return ttls;
+        return indexes.ttls();
     }
 
     /// The prefixes that have a quota, as keys.
     public OrderedMap<String, Boolean> quotas() {
-        return quotas;
+        return indexes.quotas();
     }
 
     /// Returns the quota that applies to `path`, whether or not the znode exists. Returns null if there is no
     /// quota or it cannot be parsed.
     public @Nullable Quota quotaOf(String path) {
-        String prefix = Quota.longestPrefix(quotas, path);
+        String prefix = Quota.longestPrefix(quotas(), path);
         if (prefix == null) {
             return null;
         }
@@ -281,7 +313,7 @@ public final class Tree implements SnapshotSource {
 
     /// The digests at zxids that are multiples of 128, since this tree was loaded from a snapshot.
     public PastDigests pastDigests() {
-        return pastDigests;
+        return indexes.pastDigests();
     }
 
     /// The number of znodes plus one, as ZooKeeper reports it: ZooKeeper stores the root under two paths.
@@ -290,7 +322,7 @@ public final class Tree implements SnapshotSource {
     }
 
     public int ephemeralCount() {
-        return ephemeralCount;
+        return indexes.ephemeralCount();
     }
 
     /// The total length of all paths, in characters, and of all data, in bytes.
@@ -300,17 +332,17 @@ public final class Tree implements SnapshotSource {
 
     /// The {@linkplain MemoryCost logical size} of the znodes, their ACLs and the sessions.
     public long memoryBytes() {
-        return znodeBytes + acls.bytes() + sessionBytes();
+        return znodeBytes + indexes.acls().bytes() + sessionBytes();
     }
 
     /// The part of {@link #memoryBytes} for sessions.
     public long sessionBytes() {
-        return (long) MemoryCost.SESSION_BYTES * sessions.size();
+        return (long) MemoryCost.SESSION_BYTES * sessions().size();
     }
 
     /// The part of {@link #memoryBytes} for znodes that are neither ephemeral nor containers.
     public long persistentBytes() {
-        return znodeBytes - transientBytes;
+        return znodeBytes - indexes.transientBytes();
     }
 
     /// The estimated size of an uncompressed snapshot.
@@ -320,24 +352,30 @@ public final class Tree implements SnapshotSource {
 
     @Override
     public Iterator<ZnodeImage> znodes() {
-        return ZnodeWalk.images(root);
+        return ZnodeWalk.images(sealedRoot());
     }
 
     @Override
     public ZnodeCursor znodeCursor() {
-        return new ZnodeWalk(root);
+        return new ZnodeWalk(sealedRoot());
+    }
+
+    /// A walk takes long, and usually runs on another thread.
+    Znode sealedRoot() {
+        Invariant.check(draft == null && root != null, "%s must be sealed before its znodes are walked", this);
+        return root();
     }
 
     Znode root() {
-        return root;
+        return root == null ? rebuild() : root;
+    }
+
+    TreeIndexes indexes() {
+        return indexes;
     }
 
     OrderedMap<SessionId, OrderedMap<String, Boolean>> ephemerals() {
-        return ephemerals;
-    }
-
-    AclTable acls() {
-        return acls;
+        return indexes.ephemerals();
     }
 
     long znodeBytes() {
@@ -353,12 +391,13 @@ public final class Tree implements SnapshotSource {
     }
 
     /// Whether both trees have the same zxid, sessions and znodes, including data, ACLs and stats.
+    /// May seal them.
     public boolean contentEquals(Tree other) {
-        return zxid.equals(other.zxid) && sessions.equals(other.sessions) && sameZnodes(other);
+        return zxid.equals(other.zxid) && sessions().equals(other.sessions()) && sameZnodes(other);
     }
 
     private boolean sameZnodes(Tree other) {
-        if (root == other.root) {
+        if (seal().root() == other.seal().root()) {
             return true;
         }
         if (digest != other.digest || znodeCount != other.znodeCount) {
@@ -376,7 +415,7 @@ public final class Tree implements SnapshotSource {
 
     @Override
     public String toString() {
-        return "Tree[zxid=" + zxid + ", znodes=" + znodeCount + ", sessions=" + sessions.size() + ", digest=" + digest
+        return "Tree[zxid=" + zxid + ", znodes=" + znodeCount + ", sessions=" + sessions().size() + ", digest=" + digest
                 + "]";
     }
 }

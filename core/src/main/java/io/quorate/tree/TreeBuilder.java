@@ -63,6 +63,7 @@ public final class TreeBuilder implements SnapshotSink {
         branch.finish();
         new QuotaUsage(edit).recountAll();
         Zxid exact = recordedDigest == null ? zxid : Zxid.max(zxid, recordedDigest.zxid());
-        return new Tree(zxid, edit, PastDigests.none(exact));
+        edit.recordDigestsAfter(exact);
+        return edit.toTree(zxid);
     }
 }

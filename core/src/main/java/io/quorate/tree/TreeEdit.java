@@ -3,16 +3,21 @@ package io.quorate.tree;
 import io.quorate.model.Acl;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
+import io.quorate.model.Zxid;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A mutable draft of a {@link Tree}, used while a txn is applied or a snapshot is loaded. Keeps the digest,
-/// counters and indexes consistent with the znodes. Not thread-safe, and cannot be reused.
+/// The mutable form of a {@link Tree}, used while txns are applied or a snapshot is loaded. Keeps the digest,
+/// counters and indexes consistent with the znodes. Not thread-safe.
 final class TreeEdit {
-    private Znode root;
+    private static final PastDigests NO_DIGESTS = PastDigests.none(Zxid.ZERO);
+
+    private final OwnedPages owned;
+    private final ZnodeDigest znodeDigest = new ZnodeDigest();
+    private ZnodeTrail trail;
     private OrderedMap<SessionId, Integer> sessions = OrderedMap.empty();
     private OrderedMap<SessionId, OrderedMap<String, Boolean>> ephemerals = OrderedMap.empty();
     private OrderedMap<String, Boolean> containers = OrderedMap.empty();
@@ -31,65 +36,103 @@ final class TreeEdit {
     private long ttlsCreated;
     private long ttlsDeleted;
 
-    /// A cached trail, which may belong to a different root.
-    private @Nullable ZnodeTrail lastTrail;
+    private PastDigests pastDigests = NO_DIGESTS;
+
+    /// The result of the last call of {@link #indexes}.
+    private @Nullable TreeIndexes indexes;
 
     /// Starts an empty edit. The caller sets the root at the end.
     TreeEdit() {
-        root = Znode.at("", new ZnodeContent(null, null, StoredStat.ZERO));
+        owned = OwnedPages.NONE;
+        trail = new ZnodeTrail(Znode.at("", new ZnodeContent(null, null, StoredStat.ZERO)), owned);
     }
 
+    /// Starts an edit of `tree`, which it seals. Every change copies its pages.
     TreeEdit(Tree tree) {
-        root = tree.root();
-        sessions = tree.sessions();
-        ephemerals = tree.ephemerals();
-        containers = tree.containers();
-        ttls = tree.ttls();
-        quotas = tree.quotas();
-        acls = tree.acls();
+        this(tree, OwnedPages.NONE);
+    }
+
+    TreeEdit(Tree tree, OwnedPages owned) {
+        this.owned = owned;
+        trail = new ZnodeTrail(tree.seal().root(), owned);
         digest = tree.treeDigest();
         znodeCount = tree.exactZnodeCount();
-        ephemeralCount = tree.ephemeralCount();
         dataSize = tree.approximateDataSize();
         znodeBytes = tree.znodeBytes();
-        transientBytes = znodeBytes - tree.persistentBytes();
-        ttlsCreated = tree.ttlsCreated();
-        ttlsDeleted = tree.ttlsDeleted();
-        lastTrail = tree.lastTrail();
+        TreeIndexes from = tree.indexes();
+        indexes = from;
+        sessions = from.sessions();
+        ephemerals = from.ephemerals();
+        containers = from.containers();
+        ttls = from.ttls();
+        quotas = from.quotas();
+        acls = from.acls();
+        pastDigests = from.pastDigests();
+        ephemeralCount = from.ephemeralCount();
+        transientBytes = from.transientBytes();
+        ttlsCreated = from.ttlsCreated();
+        ttlsDeleted = from.ttlsDeleted();
+    }
+
+    /// Returns the current content as a tree. It shares the owned pages.
+    Tree toTree(Zxid zxid) {
+        return new Tree(zxid, root(), indexes(), digest, znodeCount, dataSize, znodeBytes);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // all are immutable, and are replaced when they change
+    private TreeIndexes indexes() {
+        TreeIndexes last = indexes;
+        if (last != null
+                && last.sessions() == sessions
+                && last.ephemerals() == ephemerals
+                && last.containers() == containers
+                && last.ttls() == ttls
+                && last.quotas() == quotas
+                && last.acls() == acls
+                && last.pastDigests() == pastDigests
+                && last.ephemeralCount() == ephemeralCount
+                && last.transientBytes() == transientBytes
+                && last.ttlsCreated() == ttlsCreated
+                && last.ttlsDeleted() == ttlsDeleted) {
+            return last;
+        }
+        indexes = new TreeIndexes(
+                sessions, ephemerals, containers, ttls, quotas, acls, pastDigests,
+                ephemeralCount, transientBytes, ttlsCreated, ttlsDeleted);
+        return indexes;
+    }
+
+    /// From now on, the pages of the current content do not change.
+    void releasePages() {
+        owned.clear();
+    }
+
+    /// Adds the current digest to the past digests, if `zxid` is one to record.
+    void recordDigest(Zxid zxid) {
+        pastDigests = pastDigests.and(zxid, digest);
+    }
+
+    /// Discards the past digests, and records none up to `zxid`.
+    void recordDigestsAfter(Zxid zxid) {
+        pastDigests = PastDigests.none(zxid);
     }
 
     Znode root() {
-        return root;
+        return trail.root();
     }
 
-    /// Returns the trail to the znode at `path` in the current draft, or null if there is none.
-    @Nullable
-    ZnodeTrail trailTo(String path) {
-        return ZnodeTrail.to(root, path, lastTrail);
-    }
-
-    private void advanceTo(ZnodeTrail trail) {
-        lastTrail = trail;
-        root = trail.root();
-    }
-
-    /// The trail to the most recently changed znode, or null.
-    @Nullable
-    ZnodeTrail lastTrail() {
-        return lastTrail;
+    /// The only trail of this edit. Changes apply to its current path.
+    ZnodeTrail trail() {
+        return trail;
     }
 
     /// Sets the root. The caller must already have counted its znodes.
     void setRoot(Znode other) {
-        root = other;
+        trail = new ZnodeTrail(other, owned);
     }
 
     OrderedMap<SessionId, Integer> sessions() {
         return sessions;
-    }
-
-    OrderedMap<SessionId, OrderedMap<String, Boolean>> ephemerals() {
-        return ephemerals;
     }
 
     OrderedMap<String, Boolean> ephemeralsOf(SessionId session) {
@@ -104,52 +147,8 @@ final class TreeEdit {
         return owned;
     }
 
-    OrderedMap<String, Boolean> containers() {
-        return containers;
-    }
-
-    OrderedMap<String, Boolean> ttls() {
-        return ttls;
-    }
-
     OrderedMap<String, Boolean> quotas() {
         return quotas;
-    }
-
-    AclTable acls() {
-        return acls;
-    }
-
-    long digest() {
-        return digest;
-    }
-
-    int znodeCount() {
-        return znodeCount;
-    }
-
-    int ephemeralCount() {
-        return ephemeralCount;
-    }
-
-    long dataSize() {
-        return dataSize;
-    }
-
-    long znodeBytes() {
-        return znodeBytes;
-    }
-
-    long transientBytes() {
-        return transientBytes;
-    }
-
-    long ttlsCreated() {
-        return ttlsCreated;
-    }
-
-    long ttlsDeleted() {
-        return ttlsDeleted;
     }
 
     List<Acl> intern(List<Acl> acl) {
@@ -164,47 +163,52 @@ final class TreeEdit {
         sessions = sessions.without(session);
     }
 
-    /// Replaces the content of the last znode of `trail`, which is at `path`, and returns the new znode.
+    /// Replaces `before`, the znode at the trail's path, with `after`, which is not yet digested.
     @SuppressWarnings("ReferenceEquality") // ACLs are interned
-    Znode replace(ZnodeTrail trail, String path, ZnodeContent content) {
-        Znode before = trail.last();
-        Znode after = before.withContent(path, content);
+    void replace(Znode before, Znode after) {
+        trail.replace(after.digested(znodeDigest, trail.pathBytes(), trail.pathLength()));
         digest += after.digest() - before.digest();
-        dataSize += after.dataLength() - before.dataLength();
-        addBytes(
-                after,
-                MemoryCost.ofContent(after.dataLength(), after.storedAcl())
-                        - MemoryCost.ofContent(before.dataLength(), before.storedAcl()));
+        int bytesBefore = before.dataLength();
+        int bytesAfter = after.dataLength();
+        if (bytesAfter != bytesBefore || after.storedAcl() != before.storedAcl()) {
+            dataSize += bytesAfter - bytesBefore;
+            addBytes(
+                    after,
+                    MemoryCost.ofContent(bytesAfter, after.storedAcl())
+                            - MemoryCost.ofContent(bytesBefore, before.storedAcl()));
+        }
         if (after.storedAcl() != before.storedAcl()) {
             acls = acls.counting(after.storedAcl(), 1).counting(before.storedAcl(), -1);
         }
-        advanceTo(trail.with(after));
-        return after;
     }
 
-    /// Adds a childless znode to the last znode of `toParent`, and sets the parent's `history`.
-    void insert(ZnodeTrail toParent, ChildPath path, Znode child, ChildHistory history) {
-        replaceChildren(toParent, path, toParent.last().children().withAt(toParent.positionOf(path), child), history);
-        register(path.full(), child);
+    /// Adds a znode below `parent` at the trail's path, which is `path`, and sets the parent's `history`. Returns
+    /// the new znode.
+    Znode insert(Znode parent, String path, ZnodeContent content, OwnerType ownerType, ChildHistory history) {
+        ZnodeName name = new ZnodeName(trail.pathBytes(), trail.parentPathLength() + 1, trail.pathLength());
+        Znode child = Znode.of(name, content, ownerType).digested(znodeDigest, trail.pathBytes(), trail.pathLength());
+        onParentChanged(parent, trail.insert(child, history));
+        register(path, child);
         if (child.isTtl()) {
             ttlsCreated++;
         }
+        return child;
     }
 
-    /// Removes `child`, if not null, from the last znode of `toParent`, and sets the parent's `history`.
-    void remove(ZnodeTrail toParent, ChildPath path, @Nullable Znode child, ChildHistory history) {
-        replaceChildren(toParent, path, toParent.last().children().withoutAt(toParent.positionOf(path)), history);
-        if (child != null) {
-            unregisterSubtree(path.full(), child);
+    /// Removes `child`, if not null, from `parent` at the trail's path, which is `path`, and sets the parent's
+    /// `history`.
+    void remove(Znode parent, String path, @Nullable Znode child, ChildHistory history) {
+        onParentChanged(parent, trail.remove(history));
+        if (child != null && child.childCount() == 0) {
+            unregister(path, child);
+        } else if (child != null) {
+            unregisterSubtree(path, child);
         }
     }
 
-    private void replaceChildren(ZnodeTrail toParent, ChildPath path, Children children, ChildHistory history) {
-        Znode before = toParent.last();
-        Znode after = before.withChildren(children, history, path.parent());
+    private void onParentChanged(Znode before, Znode after) {
         digest += after.digest() - before.digest();
-        onChildrenChanged(before.children(), children);
-        advanceTo(toParent.with(after));
+        onChildrenChanged(before.children(), after.children());
     }
 
     /// Counts a znode that gets its first child or loses its last.
@@ -224,7 +228,7 @@ final class TreeEdit {
     /// Adds (`sign` is 1) or subtracts (-1) the memory of a znode, without its children.
     private void count(String path, Znode znode, int sign) {
         long bytes = MemoryCost.ofZnode(
-                MemoryCost.utf8Length(path), znode.name().length(), znode.dataLength(), znode.storedAcl());
+                MemoryCost.utf8Length(path), znode.nameLength(), znode.dataLength(), znode.storedAcl());
         if (znode.isEphemeral() || znode.isContainer() || znode.isTtl()) {
             bytes += MemoryCost.ofIndexEntry(path);
         }
@@ -255,8 +259,8 @@ final class TreeEdit {
     }
 
     /// Like {@link #register}, for a persistent znode that is not part of a quota and so needs no index entry.
-    void registerPlain(long znodeDigest, int sizeBytes, long memoryBytes, @Nullable List<Acl> acl) {
-        digest += znodeDigest;
+    void registerPlain(long plainDigest, int sizeBytes, long memoryBytes, @Nullable List<Acl> acl) {
+        digest += plainDigest;
         znodeBytes += memoryBytes;
         acls = acls.counting(acl, 1);
         dataSize += sizeBytes;

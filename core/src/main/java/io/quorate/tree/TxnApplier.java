@@ -7,6 +7,8 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.StoredStat;
+import io.quorate.model.ZnodePath;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import java.util.ArrayList;
@@ -16,33 +18,50 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Applies one txn to a tree.
+/// Applies txns to a {@link TreeEdit}.
 ///
 /// ZooKeeper writes fuzzy snapshots, so a replayed txn may already be included in the tree. Applying is
 /// therefore idempotent: versions are taken from the txn rather than incremented, and a parent's cversion and
 /// pzxid never decrease. Creating an existing znode or deleting a missing one gives an error result, which
 /// replay ignores.
 final class TxnApplier {
-    private final TxnHeader header;
+    private static final TxnHeader NO_HEADER = new TxnHeader(SessionId.NONE, 0, Zxid.ZERO, 0);
+
     private final TreeEdit edit;
+    private final ZnodeTrail trail;
     private final QuotaUsage quotas;
+
+    /// The header and the changes of the txn that is being applied.
+    private TxnHeader header = NO_HEADER;
+
     private final List<Change> changes = new ArrayList<>();
 
-    TxnApplier(TxnHeader header, TreeEdit edit) {
-        this.header = header;
+    TxnApplier(TreeEdit edit) {
         this.edit = edit;
+        this.trail = edit.trail();
         this.quotas = new QuotaUsage(edit);
     }
 
-    List<Change> changes() {
-        return List.copyOf(changes);
+    TreeEdit edit() {
+        return edit;
     }
 
-    TxnResult apply(Txn txn) {
+    /// Applies `txn` to the edit, which has the content of `before`.
+    Applied applyTo(Tree before, TxnHeader txnHeader, Txn txn) {
+        header = txnHeader;
+        TxnResult result = apply(txn);
+        List<Change> made = changes.size() == 1 ? List.of(changes.getFirst()) : List.copyOf(changes);
+        changes.clear();
+        // Advance the zxid only after a whole multi, because a snapshot's zxid implies that the txn is complete.
+        edit.recordDigest(header.zxid());
+        return new Applied(edit.toTree(Zxid.max(before.zxid(), header.zxid())), result, made);
+    }
+
+    private TxnResult apply(Txn txn) {
         return switch (txn) {
+            case Txn.SetData setData -> setData(setData);
             case Txn.Create create -> create(create);
             case Txn.Delete delete -> new TxnResult(delete.type(), delete(delete.path()), null, null, List.of());
-            case Txn.SetData setData -> setData(setData);
             case Txn.SetAcl setAcl -> setAcl(setAcl);
             case Txn.Check check -> TxnResult.ok(check.type());
             case Txn.Multi multi -> multi(multi);
@@ -53,22 +72,22 @@ final class TxnApplier {
     }
 
     private TxnResult create(Txn.Create create) {
-        ChildPath path = ChildPath.of(create.path());
-        ZnodeTrail toParent = path == null ? null : edit.trailTo(path.parent());
-        if (path == null || toParent == null) {
+        String path = create.path();
+        Znode existing = trail.moveToNew(path);
+        Znode parent = trail.parent();
+        if (parent == null) {
             return TxnResult.failed(create.type(), ErrorCode.NO_NODE);
         }
         List<Acl> acl = edit.intern(create.acl());
-        if (toParent.child(path) != null) {
-            return repairExisting(create, path, acl);
+        if (existing != null) {
+            return repairExisting(create, acl);
         }
-        StoredStat stat = initialStat(Txn.ownerOf(create, header.session()));
-        Znode znode = Znode.at(path.full(), new ZnodeContent(create.data(), acl, stat), OwnerType.of(create));
-        edit.insert(toParent, path, znode, afterCreation(toParent.last(), create.parentCversion()));
-        quotas.onCreated(path.full(), znode);
-        changes.add(
-                new Change(EventType.CREATED, path.full(), acl, toParent.last().acl()));
-        return new TxnResult(create.type(), ErrorCode.OK, path.full(), znode.stat(), List.of());
+        ZnodeContent content = new ZnodeContent(create.data(), acl, initialStat(Txn.ownerOf(create, header.session())));
+        Znode znode = edit.insert(
+                parent, path, content, OwnerType.of(create), afterCreation(parent, create.parentCversion()));
+        quotas.onCreated(path, znode);
+        changes.add(new Change(EventType.CREATED, path, acl, parent.acl()));
+        return new TxnResult(create.type(), ErrorCode.OK, path, znode.stat(), List.of());
     }
 
     private StoredStat initialStat(long owner) {
@@ -80,13 +99,13 @@ final class TxnApplier {
     /// Keeps the existing znode, which may be a newer one with the same path. Repairs its ACL and its parent's
     /// stat, which may be outdated in a fuzzy snapshot. As in ZooKeeper, only a plain create repairs the
     /// parent; otherwise the digests would differ.
-    private TxnResult repairExisting(Txn.Create create, ChildPath path, List<Acl> acl) {
+    private TxnResult repairExisting(Txn.Create create, List<Acl> acl) {
         if (create.type() == OpCode.CREATE) {
             update(
-                    path.parent(),
+                    ZnodePath.parent(create.path()),
                     parent -> parent.content().withChildHistory(afterCreation(parent, create.parentCversion())));
         }
-        update(path.full(), znode -> znode.content().withAcl(acl));
+        update(create.path(), znode -> znode.content().withAcl(acl));
         return TxnResult.failed(create.type(), ErrorCode.NODE_EXISTS);
     }
 
@@ -101,66 +120,66 @@ final class TxnApplier {
         return new ChildHistory(cversion, Math.max(before.pzxid(), header.zxid().value()));
     }
 
-    private ErrorCode delete(String fullPath) {
-        ChildPath path = ChildPath.of(fullPath);
-        ZnodeTrail toParent = path == null ? null : edit.trailTo(path.parent());
-        if (path == null || toParent == null) {
+    private ErrorCode delete(String path) {
+        Znode znode = trail.moveTo(path);
+        Znode parent = trail.parent();
+        if (parent == null) {
             return ErrorCode.NO_NODE;
         }
-        Znode parent = toParent.last();
-        Znode znode = toParent.child(path);
         ChildHistory before = parent.childHistory();
         // Update the parent's pzxid even if the znode is missing: a fuzzy snapshot may have an older parent.
-        edit.remove(toParent, path, znode, withPzxid(before, before.cversion()));
+        edit.remove(parent, path, znode, withPzxid(before, before.cversion()));
         if (znode == null) {
             return ErrorCode.NO_NODE;
         }
-        quotas.onDeleted(fullPath, znode);
-        changes.add(new Change(EventType.DELETED, fullPath, znode.acl(), parent.acl()));
+        quotas.onDeleted(path, znode);
+        changes.add(new Change(EventType.DELETED, path, znode.acl(), parent.acl()));
         return ErrorCode.OK;
     }
 
     private TxnResult setData(Txn.SetData setData) {
-        String path = ZnodeTrail.toInternalPath(setData.path());
-        ZnodeTrail trail = edit.trailTo(path);
-        if (trail == null) {
+        String path = setData.path();
+        Znode before = trail.moveTo(path);
+        if (before == null) {
             return TxnResult.failed(setData.type(), ErrorCode.NO_NODE);
         }
-        Znode before = trail.last();
-        ZnodeContent content = new ZnodeContent(setData.data(), before.storedAcl(), before.storedStat())
-                .modified(header.zxid().value(), header.timeMillis(), setData.version());
-        Znode after = edit.replace(trail, path, content);
-        quotas.onDataChanged(path, after.dataLength() - before.dataLength());
         Znode parent = trail.parent();
-        changes.add(new Change(
-                EventType.DATA_CHANGED, setData.path(), after.acl(), parent == null ? List.of() : parent.acl()));
+        Znode after = before.modified(setData.data(), header.zxid().value(), header.timeMillis(), setData.version());
+        edit.replace(before, after);
+        quotas.onDataChanged(path, after.dataLength() - before.dataLength());
+        changes.add(new Change(EventType.DATA_CHANGED, path, after.acl(), parent == null ? List.of() : parent.acl()));
         return TxnResult.ok(setData.type(), after.stat());
     }
 
     private TxnResult setAcl(Txn.SetAcl setAcl) {
         List<Acl> acl = edit.intern(setAcl.acl());
         Stat stat = update(
-                ZnodeTrail.toInternalPath(setAcl.path()),
+                setAcl.path(),
                 znode -> znode.content().withAcl(acl).withAversion(setAcl.version()));
         return stat == null ? TxnResult.failed(setAcl.type(), ErrorCode.NO_NODE) : TxnResult.ok(setAcl.type(), stat);
     }
 
     /// Updates the znode at `path` and returns its new stat, or null if it does not exist.
     private @Nullable Stat update(String path, Function<Znode, ZnodeContent> contentUpdate) {
-        ZnodeTrail trail = edit.trailTo(path);
-        if (trail == null) {
+        Znode before = trail.moveTo(path);
+        if (before == null) {
             return null;
         }
-        return edit.replace(trail, path, contentUpdate.apply(trail.last())).stat();
+        Znode after = before.withContent(contentUpdate.apply(before));
+        edit.replace(before, after);
+        return after.stat();
     }
 
     private TxnResult multi(Txn.Multi multi) {
-        boolean failed = multi.txns().stream().anyMatch(Txn.Failed.class::isInstance);
+        boolean failed = false;
+        for (Txn member : multi.txns()) {
+            failed |= member instanceof Txn.Failed;
+        }
         return TxnResult.of(multi, failed ? failedResults(multi) : applyMembers(multi));
     }
 
     private List<TxnResult> applyMembers(Txn.Multi multi) {
-        List<TxnResult> parts = new ArrayList<>();
+        List<TxnResult> parts = new ArrayList<>(multi.txns().size());
         for (Txn member : multi.txns()) {
             parts.add(apply(member));
         }

@@ -4,14 +4,15 @@ import io.quorate.model.Acl;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.StoredStat;
-import io.quorate.model.ZnodePath;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.snapshot.EncodedZnode;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable znode, including its subtree. A znode does not know its path.
+/// An immutable znode, including its subtree. A znode does not know its path. If its tree is not {@linkplain
+/// Tree#seal sealed}, its children are valid only until a txn is applied to that tree.
 ///
 /// To save memory, name, stat, digest and data are packed into one array. Only large data is stored separately.
 public final class Znode {
@@ -23,24 +24,8 @@ public final class Znode {
     private final byte @Nullable [] largeData;
     private final @Nullable List<Acl> acl;
 
-    private Znode(Children children, ZnodeName name, OwnerType ownerType, ZnodeContent content, String path) {
+    private Znode(Children children, byte[] record, byte @Nullable [] largeData, @Nullable List<Acl> acl) {
         this.children = children;
-        byte[] data = content.data();
-        this.largeData = data != null && data.length > MAX_INLINE_BYTES ? data : null;
-        int digest = ZnodeDigest.of(path, content);
-        this.record = ZnodeRecord.of(name, content.stat(), ownerType, digest, largeData == null ? data : null);
-        this.acl = content.acl();
-    }
-
-    private Znode(Children children, byte[] record, Znode source) {
-        this.children = children;
-        this.record = record;
-        this.largeData = source.largeData;
-        this.acl = source.acl;
-    }
-
-    private Znode(byte[] record, byte @Nullable [] largeData, @Nullable List<Acl> acl) {
-        this.children = Children.EMPTY;
         this.record = record;
         this.largeData = largeData;
         this.acl = acl;
@@ -55,7 +40,7 @@ public final class Znode {
 
     /// The inverse of {@link #packed}.
     static Znode unpacked(Object packed) {
-        return packed instanceof byte[] bytes ? new Znode(bytes, null, Acl.OPEN) : (Znode) packed;
+        return packed instanceof byte[] bytes ? new Znode(Children.EMPTY, bytes, null, Acl.OPEN) : (Znode) packed;
     }
 
     /// Returns the name of a packed znode without unpacking it.
@@ -85,7 +70,7 @@ public final class Znode {
                 dataBytes < 0 || largeData != null ? null : image.bytes(),
                 image.dataOffset(),
                 largeData == null ? Math.max(0, dataBytes) : 0);
-        return acl == Acl.OPEN && largeData == null ? record : new Znode(record, largeData, acl);
+        return acl == Acl.OPEN && largeData == null ? record : new Znode(Children.EMPTY, record, largeData, acl);
     }
 
     /// Returns the {@link #digest} of a packed znode.
@@ -97,29 +82,59 @@ public final class Znode {
         return packed instanceof byte[] bytes ? bytes : ((Znode) packed).record;
     }
 
+    static Children childrenOfPacked(Object packed) {
+        return packed instanceof Znode znode ? znode.children : Children.EMPTY;
+    }
+
     /// Creates a childless znode. The path is needed for the digest.
     static Znode at(String path, ZnodeContent content) {
-        return at(path, content, OwnerType.of(content.stat().ephemeralOwner()));
+        byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
+        OwnerType ownerType = OwnerType.of(content.stat().ephemeralOwner());
+        return of(ZnodeName.lastOf(bytes, 0, bytes.length), content, ownerType)
+                .digested(new ZnodeDigest(), bytes, bytes.length);
     }
 
-    /// Creates a childless znode whose owner type is known.
-    static Znode at(String path, ZnodeContent content, OwnerType ownerType) {
-        return new Znode(Children.EMPTY, ZnodeName.of(ZnodePath.name(path)), ownerType, content, path);
+    /// Creates a childless znode, which must then be {@link #digested}.
+    static Znode of(ZnodeName name, ZnodeContent content, OwnerType ownerType) {
+        byte[] largeData = ifLarge(content.data());
+        byte[] record = ZnodeRecord.of(name, content.stat(), ownerType, 0, largeData == null ? content.data() : null);
+        return new Znode(Children.EMPTY, record, largeData, content.acl());
     }
 
-    /// Returns a copy of this znode, which is at `path`, with different data, ACL or stat.
-    Znode withContent(String path, ZnodeContent content) {
-        return new Znode(children, name(), ownerType(), content, path);
+    private static byte @Nullable [] ifLarge(byte @Nullable [] data) {
+        return data != null && data.length > MAX_INLINE_BYTES ? data : null;
+    }
+
+    /// Returns a copy with different data, ACL or stat, which must then be {@link #digested}.
+    Znode withContent(ZnodeContent content) {
+        return of(name(), content, ownerType()).withChildren(children);
+    }
+
+    /// Returns a copy after a setData, which must then be {@link #digested}.
+    Znode modified(byte @Nullable [] data, long mzxid, long mtime, int version) {
+        byte[] large = ifLarge(data);
+        return new Znode(
+                children, ZnodeRecord.modified(record, mzxid, mtime, version, large == null ? data : null), large, acl);
+    }
+
+    /// Completes a znode with new content by storing its digest, before it becomes part of a tree. Returns it.
+    ///
+    /// @param path the path in UTF-8, up to `pathLength`
+    Znode digested(ZnodeDigest digest, byte[] path, int pathLength) {
+        ZnodeRecord.setDigest(record, digest.of(path, pathLength, record, largeData));
+        return this;
     }
 
     Znode withChildren(Children others) {
-        return new Znode(others, record, this);
+        return new Znode(others, record, largeData, acl);
     }
 
-    /// Returns a copy of this znode, which is at `path`, after a child was created or deleted.
-    Znode withChildren(Children others, ChildHistory history, String path) {
-        int digest = ZnodeDigest.update(history, childHistory(), ZnodeRecord.digest(record), path);
-        return new Znode(others, ZnodeRecord.with(history, digest, record), this);
+    /// Returns a copy after a child was created or deleted.
+    ///
+    /// @param isExempt whether this znode is {@linkplain ZnodeDigest#isExempt excluded from the digest}
+    Znode withChildren(Children others, ChildHistory history, boolean isExempt) {
+        int digest = isExempt ? 0 : ZnodeDigest.update(history, childHistory(), ZnodeRecord.digest(record));
+        return new Znode(others, ZnodeRecord.with(history, digest, record), largeData, acl);
     }
 
     ZnodeContent content() {
@@ -135,6 +150,10 @@ public final class Znode {
         return ZnodeRecord.name(record);
     }
 
+    int nameLength() {
+        return ZnodeRecord.lengthOfName(record);
+    }
+
     /// This znode's contribution to the tree's digest, excluding its children.
     long digest() {
         return Integer.toUnsignedLong(ZnodeRecord.digest(record));
@@ -142,6 +161,11 @@ public final class Znode {
 
     ChildHistory childHistory() {
         return new ChildHistory(ZnodeRecord.cversion(record), ZnodeRecord.pzxid(record));
+    }
+
+    /// The number of children ever created, which is the stored cversion.
+    public int createdChildren() {
+        return ZnodeRecord.cversion(record);
     }
 
     /// The version of the data.

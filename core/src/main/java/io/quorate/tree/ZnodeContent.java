@@ -19,20 +19,6 @@ record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat 
         return new ZnodeContent(data, acl, other);
     }
 
-    /// Returns a copy with the stat fields that setData changes.
-    ZnodeContent modified(long mzxid, long mtime, int version) {
-        return withStat(new StoredStat(
-                stat.czxid(),
-                mzxid,
-                stat.ctime(),
-                mtime,
-                version,
-                stat.cversion(),
-                stat.aversion(),
-                stat.ephemeralOwner(),
-                stat.pzxid()));
-    }
-
     ZnodeContent withAversion(int aversion) {
         return withStat(new StoredStat(
                 stat.czxid(),

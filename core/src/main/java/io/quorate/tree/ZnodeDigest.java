@@ -1,11 +1,9 @@
 package io.quorate.tree;
 
-import io.quorate.model.StoredStat;
 import io.quorate.protocol.snapshot.EncodedZnode;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /// Computes one znode's contribution to the tree's digest: a CRC-32 over
 ///
@@ -17,41 +15,45 @@ import java.util.zip.CRC32;
 /// using the stored stat. The ACL is not included. Znodes below `/zookeeper` are excluded, since each server
 /// updates some of them locally; `/zookeeper` itself is included.
 final class ZnodeDigest {
-    private static final String EXEMPT = "/zookeeper/";
-    private static final byte[] EXEMPT_BYTES = EXEMPT.getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] EXEMPT = "/zookeeper/".getBytes(StandardCharsets.US_ASCII);
     private static final int STAT_BYTES = 60;
-
-    /// Data up to this size is copied into one buffer, since one CRC update is faster than three short ones.
-    private static final int MAX_COPIED_BYTES = 1024;
-
-    private static final byte[] NO_DATA = {};
 
     private static final int BYTES_TO_PZXID = 2 * Long.BYTES;
     private static final int BYTES_FROM_PZXID = STAT_BYTES - BYTES_TO_PZXID;
     private static final int CVERSION_OFFSET_FROM_PZXID = 3 * Long.BYTES + Integer.BYTES;
-    private static final int CRC_OF_ZEROS = crc(new byte[BYTES_FROM_PZXID]);
 
-    private ZnodeDigest() {}
+    /// How the digest changes if one bit of the pzxid or the cversion is flipped.
+    private static final int[] PZXID_BITS = effectsOfBits(0, Long.BYTES);
 
-    static int of(String path, ZnodeContent content) {
-        if (path.startsWith(EXEMPT)) {
+    private static final int[] CVERSION_BITS = effectsOfBits(CVERSION_OFFSET_FROM_PZXID, Integer.BYTES);
+
+    private final CRC32 crc = new CRC32();
+
+    /// The input is copied into one buffer, since one CRC update is faster than three short ones.
+    private byte[] buffer = {};
+
+    /// Computes the digest of a znode. An instance is reused for this, and is not thread-safe.
+    ///
+    /// @param path the path in UTF-8, up to `pathLength`
+    /// @param largeData the data if it is not in `record`
+    int of(byte[] path, int pathLength, byte[] record, byte @Nullable [] largeData) {
+        if (isExempt(path, 0, pathLength)) {
             return 0;
         }
-        byte[] name = path.getBytes(StandardCharsets.UTF_8);
-        byte[] data = content.data() == null ? NO_DATA : content.data();
-        CRC32 crc = new CRC32();
-        int copied = data.length > MAX_COPIED_BYTES ? 0 : data.length;
-        ByteBuffer bytes =
-                ByteBuffer.allocate(name.length + copied + STAT_BYTES).put(name);
-        if (copied == data.length) {
-            bytes.put(data);
-        } else {
-            crc.update(name);
-            crc.update(data);
-            bytes.clear();
+        int maxBytes = pathLength + record.length + STAT_BYTES;
+        if (maxBytes > buffer.length) {
+            buffer = new byte[Math.max(maxBytes, 2 * buffer.length)];
         }
-        put(content.stat(), bytes);
-        crc.update(bytes.array(), 0, bytes.position());
+        crc.reset();
+        int copied = 0;
+        if (largeData == null) {
+            System.arraycopy(path, 0, buffer, 0, pathLength);
+            copied = pathLength;
+        } else {
+            crc.update(path, 0, pathLength);
+            crc.update(largeData);
+        }
+        crc.update(buffer, 0, ZnodeRecord.copyDigested(record, buffer, copied));
         return (int) crc.getValue();
     }
 
@@ -92,39 +94,44 @@ final class ZnodeDigest {
 
     /// Whether the znode is below `/zookeeper`, and so excluded from the digest.
     static boolean isExempt(EncodedZnode znode) {
-        int end = znode.pathFrom() + EXEMPT_BYTES.length;
-        return end <= znode.pathTo()
-                && Arrays.equals(znode.path(), znode.pathFrom(), end, EXEMPT_BYTES, 0, EXEMPT_BYTES.length);
+        return isExempt(znode.path(), znode.pathFrom(), znode.pathTo());
+    }
+
+    static boolean isExempt(byte[] path, int from, int to) {
+        return to - from >= EXEMPT.length && ZnodeName.compare(path, from, EXEMPT.length, EXEMPT, 0, EXEMPT.length) == 0;
     }
 
     /// Updates `digest` after only cversion and pzxid have changed, without reading the path or data. CRC-32 is
     /// linear: the checksums of two inputs of equal length differ by a value that depends only on their XOR.
-    static int update(ChildHistory history, ChildHistory before, int digest, String path) {
-        if (path.startsWith(EXEMPT)) {
-            return 0;
+    static int update(ChildHistory history, ChildHistory before, int digest) {
+        return digest
+                ^ effectOf(history.pzxid() ^ before.pzxid(), PZXID_BITS)
+                ^ effectOf(Integer.toUnsignedLong(history.cversion() ^ before.cversion()), CVERSION_BITS);
+    }
+
+    private static int effectOf(long flipped, int[] effects) {
+        int effect = 0;
+        for (long rest = flipped; rest != 0; rest &= rest - 1) {
+            effect ^= effects[Long.numberOfTrailingZeros(rest)];
         }
-        byte[] difference = ByteBuffer.allocate(BYTES_FROM_PZXID)
-                .putLong(0, history.pzxid() ^ before.pzxid())
-                .putInt(CVERSION_OFFSET_FROM_PZXID, history.cversion() ^ before.cversion())
-                .array();
-        return digest ^ crc(difference) ^ CRC_OF_ZEROS;
+        return effect;
+    }
+
+    /// @param offset the offset of a big-endian field from that of the pzxid
+    private static int[] effectsOfBits(int offset, int fieldBytes) {
+        int ofZeros = crc(new byte[BYTES_FROM_PZXID]);
+        int[] effects = new int[Byte.SIZE * fieldBytes];
+        for (int bit = 0; bit < effects.length; bit++) {
+            byte[] difference = new byte[BYTES_FROM_PZXID];
+            difference[offset + fieldBytes - 1 - bit / Byte.SIZE] = (byte) (1 << (bit % Byte.SIZE));
+            effects[bit] = crc(difference) ^ ofZeros;
+        }
+        return effects;
     }
 
     private static int crc(byte[] bytes) {
         CRC32 crc = new CRC32();
         crc.update(bytes);
         return (int) crc.getValue();
-    }
-
-    private static void put(StoredStat stat, ByteBuffer bytes) {
-        bytes.putLong(stat.czxid())
-                .putLong(stat.mzxid())
-                .putLong(stat.pzxid())
-                .putLong(stat.ctime())
-                .putLong(stat.mtime())
-                .putInt(stat.version())
-                .putInt(stat.cversion())
-                .putInt(stat.aversion())
-                .putLong(stat.ephemeralOwner());
     }
 }

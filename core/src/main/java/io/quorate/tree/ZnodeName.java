@@ -1,11 +1,15 @@
 package io.quorate.tree;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The last component of a znode's path, as a range of UTF-8 bytes that must not be modified. Ordered by bytes.
 record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName> {
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
     static ZnodeName of(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -34,7 +38,26 @@ record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName
 
     @Override
     public int compareTo(ZnodeName other) {
-        return Arrays.compareUnsigned(bytes, from, to, other.bytes, other.from, other.to);
+        return compare(bytes, from, length(), other.bytes, other.from, other.length());
+    }
+
+    /// Compares two ranges as unsigned bytes. Names are too short for `Arrays.compareUnsigned` to pay off.
+    static int compare(byte[] a, int aFrom, int aLength, byte[] b, int bFrom, int bLength) {
+        int common = Math.min(aLength, bLength);
+        int i = 0;
+        for (; i + Long.BYTES <= common; i += Long.BYTES) {
+            long x = (long) LONG.get(a, aFrom + i);
+            long y = (long) LONG.get(b, bFrom + i);
+            if (x != y) {
+                return Long.compareUnsigned(x, y);
+            }
+        }
+        for (; i < common; i++) {
+            if (a[aFrom + i] != b[bFrom + i]) {
+                return Byte.compareUnsigned(a[aFrom + i], b[bFrom + i]);
+            }
+        }
+        return aLength - bLength;
     }
 
     @Override

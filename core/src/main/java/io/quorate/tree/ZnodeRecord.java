@@ -74,21 +74,75 @@ final class ZnodeRecord {
         int flags = flags(stat);
         int nameAt = NAME_LENGTH_OFFSET + sizeOfVarint(name.length());
         int statAt = nameAt + name.length();
-        int dataAt = statAt + fieldOffset(flags, NULL_DATA);
-        byte[] bytes = new byte[dataAt + dataBytes];
+        byte[] bytes = allocate(statAt, flags, data, dataFrom, dataBytes);
         writeVarint(bytes, NAME_LENGTH_OFFSET, name.length());
         System.arraycopy(name.bytes(), name.from(), bytes, nameAt, name.length());
         write(bytes, statAt, flags, stat);
         INT.set(bytes, statAt + DIGEST_OFFSET, digest);
-        if ((flags & OWNER) != 0) {
-            bytes[statAt + fieldOffset(flags, OWNER) + Long.BYTES] = ownerType.code();
-        }
-        if (data == null) {
-            bytes[0] |= (byte) NULL_DATA;
-        } else {
+        writeOwner(bytes, statAt, flags, stat.ephemeralOwner(), ownerType);
+        return bytes;
+    }
+
+    /// Returns a record that has only its flags and its data.
+    private static byte[] allocate(int endOfName, int flags, byte @Nullable [] data, int dataFrom, int dataBytes) {
+        int dataAt = endOfName + fieldOffset(flags, NULL_DATA);
+        byte[] bytes = new byte[dataAt + dataBytes];
+        if (data != null) {
             System.arraycopy(data, dataFrom, bytes, dataAt, dataBytes);
         }
+        bytes[0] = (byte) (data == null ? flags | NULL_DATA : flags);
         return bytes;
+    }
+
+    /// Returns a copy of `record` with the fields that setData changes. The caller must {@link #setDigest}.
+    static byte[] modified(byte[] record, long mzxid, long mtime, int version, byte @Nullable [] data) {
+        int at = endOfName(record);
+        int kept = record[0] & (PZXID | OWNER | CVERSION | AVERSION);
+        int flags = kept
+                | (mzxid == (long) LONG.get(record, at) ? 0 : MZXID)
+                | (mtime == (long) LONG.get(record, at + CTIME_OFFSET) ? 0 : MTIME)
+                | (version == 0 ? 0 : VERSION);
+        byte[] bytes = allocate(at, flags, data, 0, data == null ? 0 : data.length);
+        System.arraycopy(record, NAME_LENGTH_OFFSET, bytes, NAME_LENGTH_OFFSET, at + DIGEST_OFFSET - NAME_LENGTH_OFFSET);
+        writeLong(bytes, at, flags, MZXID, mzxid);
+        writeLong(bytes, at, flags, MTIME, mtime);
+        writeInt(bytes, at, flags, VERSION, version);
+        if (kept != 0) {
+            writeLong(bytes, at, flags, PZXID, longOr(record, at, PZXID, 0));
+            writeOwner(bytes, at, flags, longOr(record, at, OWNER, 0), ownerType(record));
+            writeInt(bytes, at, flags, CVERSION, intOrZero(record, at, CVERSION));
+            writeInt(bytes, at, flags, AVERSION, intOrZero(record, at, AVERSION));
+        }
+        return bytes;
+    }
+
+    /// Completes a new record, before it becomes part of a tree.
+    static void setDigest(byte[] record, int digest) {
+        INT.set(record, endOfName(record) + DIGEST_OFFSET, digest);
+    }
+
+    /// Copies what the {@link ZnodeDigest} covers after the path: the record's data, then its stat.
+    ///
+    /// @return the offset in `out` after them
+    static int copyDigested(byte[] record, byte[] out, int offset) {
+        int at = endOfName(record);
+        int dataAt = at + fieldOffset(record[0], NULL_DATA);
+        System.arraycopy(record, dataAt, out, offset, record.length - dataAt);
+        int longs = offset + record.length - dataAt;
+        int ints = longs + 5 * Long.BYTES;
+        int owner = ints + 3 * Integer.BYTES;
+        long czxid = (long) LONG.get(record, at);
+        long ctime = (long) LONG.get(record, at + CTIME_OFFSET);
+        LONG.set(out, longs, czxid);
+        LONG.set(out, longs + Long.BYTES, longOr(record, at, MZXID, czxid));
+        LONG.set(out, longs + 2 * Long.BYTES, longOr(record, at, PZXID, czxid));
+        LONG.set(out, longs + 3 * Long.BYTES, ctime);
+        LONG.set(out, longs + 4 * Long.BYTES, longOr(record, at, MTIME, ctime));
+        INT.set(out, ints, intOrZero(record, at, VERSION));
+        INT.set(out, ints + Integer.BYTES, intOrZero(record, at, CVERSION));
+        INT.set(out, ints + 2 * Integer.BYTES, intOrZero(record, at, AVERSION));
+        LONG.set(out, owner, longOr(record, at, OWNER, 0));
+        return owner + Long.BYTES;
     }
 
     /// Returns a copy of `record` with a new cversion, pzxid and digest: the most common change to a parent.
@@ -121,16 +175,21 @@ final class ZnodeRecord {
     }
 
     private static void write(byte[] bytes, int at, int flags, StoredStat stat) {
-        bytes[0] = (byte) flags;
         LONG.set(bytes, at, stat.czxid());
         LONG.set(bytes, at + CTIME_OFFSET, stat.ctime());
         writeLong(bytes, at, flags, MZXID, stat.mzxid());
         writeLong(bytes, at, flags, PZXID, stat.pzxid());
         writeLong(bytes, at, flags, MTIME, stat.mtime());
-        writeLong(bytes, at, flags, OWNER, stat.ephemeralOwner());
         writeInt(bytes, at, flags, VERSION, stat.version());
         writeInt(bytes, at, flags, CVERSION, stat.cversion());
         writeInt(bytes, at, flags, AVERSION, stat.aversion());
+    }
+
+    private static void writeOwner(byte[] bytes, int at, int flags, long owner, OwnerType type) {
+        if ((flags & OWNER) != 0) {
+            LONG.set(bytes, at + fieldOffset(flags, OWNER), owner);
+            bytes[at + fieldOffset(flags, OWNER) + Long.BYTES] = type.code();
+        }
     }
 
     private static void writeLong(byte[] bytes, int at, int flags, int flag, long value) {
@@ -229,6 +288,12 @@ final class ZnodeRecord {
         return new ZnodeName(bytes, end - lengthOfName(bytes), end);
     }
 
+    /// Compares the name in `name` from `from` to `to` (exclusive) with that of `record`.
+    static int compareName(byte[] name, int from, int to, byte[] record) {
+        int length = lengthOfName(record);
+        return ZnodeName.compare(name, from, to - from, record, NAME_LENGTH_OFFSET + sizeOfVarint(length), length);
+    }
+
     /// Returns the record truncated after the name.
     static byte[] truncateAfterName(byte[] bytes) {
         int end = endOfName(bytes);
@@ -236,11 +301,21 @@ final class ZnodeRecord {
     }
 
     private static int endOfName(byte[] bytes) {
-        int length = lengthOfName(bytes);
+        int length = bytes[NAME_LENGTH_OFFSET];
+        return length >= 0 ? NAME_LENGTH_OFFSET + 1 + length : endOfLongName(bytes);
+    }
+
+    private static int endOfLongName(byte[] bytes) {
+        int length = lengthOfLongName(bytes);
         return NAME_LENGTH_OFFSET + sizeOfVarint(length) + length;
     }
 
-    private static int lengthOfName(byte[] bytes) {
+    static int lengthOfName(byte[] bytes) {
+        int length = bytes[NAME_LENGTH_OFFSET];
+        return length >= 0 ? length : lengthOfLongName(bytes);
+    }
+
+    private static int lengthOfLongName(byte[] bytes) {
         int at = NAME_LENGTH_OFFSET;
         int length = 0;
         int shift = 0;

@@ -4,161 +4,239 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The chain of znodes from the root to one znode, used to find that znode and to replace it.
+/// The chain of znodes from the root along one path, used to find a znode and to change it. A trail moves from
+/// path to path, and searches only the names in which they differ. Not thread-safe.
 ///
-/// Paths have the snapshot format: empty for the root, otherwise a slash before each name and none at the end.
+/// Paths are as clients write them, with `/` for the root. In {@link #pathBytes}, as in snapshots, the root's path
+/// is empty.
 final class ZnodeTrail {
-    private static final int INITIAL_CAPACITY = 8;
+    private static final int INITIAL_LEVELS = 6;
+    private static final byte[] NO_BYTES = {};
 
-    private final String path;
-    private final Znode[] znodes;
+    private enum Outcome {
+        /// The last level is the znode at the path.
+        FOUND,
 
-    /// The position of each znode among its parent's children.
-    private final long[] positions;
+        /// The last level is the parent, and `vacancy` is the position for the missing child.
+        VACANT,
 
-    private final int depth;
-
-    /// Caches the last child lookup. Not synchronized: a stale value is harmless.
-    private @Nullable ChildPosition lastChild;
-
-    private record ChildPosition(ChildPath path, long position) {}
-
-    private ZnodeTrail(String path, Znode[] znodes, long[] positions, int depth) {
-        this.path = path;
-        this.znodes = znodes;
-        this.positions = positions;
-        this.depth = depth;
+        /// The parent is missing, or the path is malformed.
+        UNREACHABLE
     }
 
-    /// The trail to the znode at `path`, or null if there is none.
-    static @Nullable ZnodeTrail to(Znode root, String path) {
-        Znode[] znodes = new Znode[INITIAL_CAPACITY];
-        long[] positions = new long[INITIAL_CAPACITY];
+    private final OwnedPages owned;
+
+    /// For each level up to `depth`: the znode, its position among its siblings, the end of its name in `bytes`,
+    /// and the {@linkplain OwnedPages#placeBelow hash of its place}.
+    private Znode[] znodes = new Znode[INITIAL_LEVELS];
+
+    private long[] positions = new long[INITIAL_LEVELS];
+    private int[] ends = new int[INITIAL_LEVELS];
+    private int[] places = new int[INITIAL_LEVELS];
+    private int depth;
+
+    private byte[] bytes = NO_BYTES;
+    private int length;
+
+    /// The path for which `outcome` holds; null after a child was added or removed.
+    private @Nullable String path;
+
+    private Outcome outcome = Outcome.UNREACHABLE;
+    private long vacancy;
+
+    ZnodeTrail(Znode root, OwnedPages owned) {
+        this.owned = owned;
         znodes[0] = root;
-        int depth = 0;
-        byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
-        for (int at = 0; at < bytes.length; at = endOfName(bytes, at)) {
-            Children children = znodes[depth].children();
-            if (bytes[at] != '/') {
-                return null;
-            }
-            long position = children.positionOf(name(bytes, at));
-            if (position < 0) {
-                return null;
-            }
-            depth++;
-            if (depth == znodes.length) {
-                znodes = Arrays.copyOf(znodes, 2 * depth);
-                positions = Arrays.copyOf(positions, 2 * depth);
-            }
-            znodes[depth] = children.at(position);
-            positions[depth] = position;
-        }
-        return new ZnodeTrail(path, znodes, positions, depth);
-    }
-
-    /// Returns the trail to `path`, reusing `known` if possible. `known` may lead to another znode or belong to
-    /// another tree. It often leads to a sibling, and then only the last step is searched.
-    @SuppressWarnings("ReferenceEquality") // a trail is valid only for the same root instance
-    static @Nullable ZnodeTrail to(Znode root, String path, @Nullable ZnodeTrail known) {
-        if (known == null || known.znodes[0] != root) {
-            return to(root, path);
-        }
-        if (known.path.equals(path)) {
-            return known;
-        }
-        int slash = path.lastIndexOf('/');
-        boolean siblings = slash >= 0
-                && known.path.lastIndexOf('/') == slash
-                && known.path.regionMatches(0, path, 0, slash)
-                && slash + 1 < path.length();
-        return siblings ? known.toSibling(path, ZnodeName.of(path.substring(slash + 1))) : to(root, path);
-    }
-
-    private @Nullable ZnodeTrail toSibling(String other, ZnodeName name) {
-        Children siblings = znodes[depth - 1].children();
-        long position = siblings.positionOf(name);
-        if (position < 0) {
-            return null;
-        }
-        long[] otherPositions = Arrays.copyOf(positions, depth + 1);
-        otherPositions[depth] = position;
-        Znode[] others = Arrays.copyOf(znodes, depth + 1);
-        others[depth] = siblings.at(position);
-        return new ZnodeTrail(other, others, otherPositions, depth);
     }
 
     /// The znode at `path`, or null if there is none.
     static @Nullable Znode find(Znode root, String path) {
-        Znode znode = root;
         byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
-        for (int at = 0; at < bytes.length && znode != null; at = endOfName(bytes, at)) {
-            znode = bytes[at] == '/' ? znode.children().get(name(bytes, at)) : null;
+        if (bytes.length == 0 || bytes[0] != '/') {
+            return null;
         }
-        return znode;
+        if (bytes.length == 1) {
+            return root;
+        }
+        Children children = root.children();
+        int slash = 0;
+        while (true) {
+            int end = endOfName(bytes, slash, bytes.length);
+            Object packed = children.packedChild(bytes, slash + 1, end);
+            if (packed == null || end == bytes.length) {
+                return packed == null ? null : Znode.unpacked(packed);
+            }
+            children = Znode.childrenOfPacked(packed);
+            slash = end;
+        }
     }
 
-    /// Converts a client path to the internal format, in which the root is empty. The empty client path is
+    /// Converts a client path to the format of snapshots, in which the root is empty. The empty client path is
     /// invalid, and is mapped to a path that matches no znode.
     static String toInternalPath(String path) {
-        return switch (path) {
-            case "/" -> "";
-            case "" -> "/";
-            default -> path;
-        };
+        if (path.isEmpty()) {
+            return "/";
+        }
+        return path.length() == 1 && path.charAt(0) == '/' ? "" : path;
     }
 
-    private static ZnodeName name(byte[] path, int slash) {
-        return new ZnodeName(path, slash + 1, endOfName(path, slash));
-    }
-
-    private static int endOfName(byte[] path, int slash) {
+    private static int endOfName(byte[] path, int slash, int length) {
         int end = slash + 1;
-        while (end < path.length && path[end] != '/') {
+        while (end < length && path[end] != '/') {
             end++;
         }
         return end;
     }
 
-    Znode last() {
-        return znodes[depth];
-    }
-
-    /// The parent of the last znode; null if that is the root.
+    /// Moves to `target`, and returns its znode, or null if there is none.
     @Nullable
-    Znode parent() {
-        return depth == 0 ? null : znodes[depth - 1];
+    Znode moveTo(String target) {
+        return move(target, false);
     }
 
-    /// Returns the position of `path` among the children of the last znode; negative if it does not exist.
-    long positionOf(ChildPath path) {
-        ChildPosition cached = lastChild;
-        if (cached == null || !cached.path.full().equals(path.full())) {
-            cached = new ChildPosition(path, last().children().positionOfLikelyLast(path.name()));
-            lastChild = cached;
+    /// Like {@link #moveTo}, but faster if the name is greater than those of all siblings, as is usual for a new
+    /// znode.
+    @Nullable
+    Znode moveToNew(String target) {
+        return move(target, true);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a txn has the same string as the request that was just checked
+    private @Nullable Znode move(String target, boolean isLikelyLast) {
+        if (target != path) {
+            path = target;
+            int common = encode(toInternalPath(target));
+            while (depth > 0 && (ends[depth] > common || (ends[depth] < length && bytes[ends[depth]] != '/'))) {
+                depth--;
+            }
+            outcome = descend(isLikelyLast);
         }
-        return cached.position;
+        return outcome == Outcome.FOUND ? znodes[depth] : null;
     }
 
-    /// Returns the child of the last znode at `path`, or null.
-    @Nullable
-    Znode child(ChildPath path) {
-        long position = positionOf(path);
-        return position < 0 ? null : last().children().at(position);
+    /// Replaces the path in `bytes`, and returns how many bytes at its start have not changed.
+    private int encode(String text) {
+        int chars = text.length();
+        if (chars > bytes.length) {
+            bytes = Arrays.copyOf(bytes, chars + chars / 2);
+        }
+        byte[] out = bytes;
+        int limit = Math.min(chars, length);
+        int common = 0;
+        // A byte that is not ASCII is negative, and so equals no char.
+        while (common < limit && out[common] == text.charAt(common)) {
+            common++;
+        }
+        int allBits = 0;
+        for (int i = common; i < chars; i++) {
+            char c = text.charAt(i);
+            allBits |= c;
+            out[i] = (byte) c;
+        }
+        length = chars;
+        if (allBits > Byte.MAX_VALUE) {
+            bytes = text.getBytes(StandardCharsets.UTF_8);
+            length = bytes.length;
+        }
+        return common;
+    }
+
+    private Outcome descend(boolean isLikelyLast) {
+        while (ends[depth] < length) {
+            int slash = ends[depth];
+            int end = endOfName(bytes, slash, length);
+            if (bytes[slash] != '/' || end == slash + 1) {
+                return Outcome.UNREACHABLE;
+            }
+            Children children = znodes[depth].children();
+            long position = isLikelyLast && end == length
+                    ? children.positionOfLikelyLast(bytes, slash + 1, end)
+                    : children.positionOf(bytes, slash + 1, end);
+            if (position < 0) {
+                vacancy = position;
+                return end == length ? Outcome.VACANT : Outcome.UNREACHABLE;
+            }
+            push(children.at(position), position, end);
+        }
+        return Outcome.FOUND;
+    }
+
+    private void push(Znode znode, long position, int end) {
+        depth++;
+        if (depth == znodes.length) {
+            znodes = Arrays.copyOf(znodes, 2 * depth);
+            positions = Arrays.copyOf(positions, 2 * depth);
+            ends = Arrays.copyOf(ends, 2 * depth);
+            places = Arrays.copyOf(places, 2 * depth);
+        }
+        znodes[depth] = znode;
+        positions[depth] = position;
+        ends[depth] = end;
+        places[depth] = OwnedPages.placeBelow(places[depth - 1], position);
     }
 
     Znode root() {
         return znodes[0];
     }
 
-    /// Replaces the last znode with `other`, which has the same name, and returns the trail in the new tree.
-    ZnodeTrail with(Znode other) {
-        Znode[] others = new Znode[znodes.length];
-        others[depth] = other;
-        for (int i = depth; i > 0; i--) {
-            Znode parent = znodes[i - 1];
-            others[i - 1] = parent.withChildren(parent.children().withAt(positions[i], others[i]));
+    /// The parent of the znode at the current path, even if that znode is missing; null if there is no parent.
+    @Nullable
+    Znode parent() {
+        return outcome == Outcome.UNREACHABLE || parentDepth() < 0 ? null : znodes[parentDepth()];
+    }
+
+    private int parentDepth() {
+        return outcome == Outcome.FOUND ? depth - 1 : depth;
+    }
+
+    /// The current path in UTF-8, up to {@link #pathLength}. The array must not be modified or kept.
+    byte[] pathBytes() {
+        return bytes;
+    }
+
+    int pathLength() {
+        return length;
+    }
+
+    /// The length of the parent's path in {@link #pathBytes}. The path must have a {@link #parent}.
+    int parentPathLength() {
+        return ends[parentDepth()];
+    }
+
+    /// Replaces the znode at the current path, which must exist, with `other`, which has the same name.
+    void replace(Znode other) {
+        znodes[depth] = other;
+        for (int level = depth; level > 0; level--) {
+            Znode parent = znodes[level - 1];
+            Children siblings = parent.children();
+            Children changed = siblings.replacedAt(positions[level], znodes[level], owned, places[level - 1]);
+            if (changed == siblings) {
+                // A page was changed in place, and the ancestors already lead to it.
+                return;
+            }
+            znodes[level - 1] = parent.withChildren(changed);
         }
-        return new ZnodeTrail(path, others, positions, depth);
+    }
+
+    /// Adds `child` at the current path, which must have a parent and no znode. Returns the new parent.
+    Znode insert(Znode child, ChildHistory history) {
+        return replaceChildren(znodes[depth].children().insertedAt(vacancy, child, owned, places[depth]), history);
+    }
+
+    /// Removes the znode at the current path, if there is one. The path must have a parent. Returns the new parent.
+    Znode remove(ChildHistory history) {
+        if (outcome == Outcome.VACANT) {
+            return replaceChildren(znodes[depth].children(), history);
+        }
+        long position = positions[depth--];
+        return replaceChildren(znodes[depth].children().removedAt(position, owned, places[depth]), history);
+    }
+
+    private Znode replaceChildren(Children children, ChildHistory history) {
+        Znode parent = znodes[depth].withChildren(children, history, ZnodeDigest.isExempt(bytes, 0, ends[depth]));
+        replace(parent);
+        path = null;
+        outcome = Outcome.UNREACHABLE;
+        return parent;
     }
 }

@@ -228,7 +228,7 @@ class TreeBuilderTest {
         assertThat(old.ttlMillis()).isEqualTo(5);
         assertThat(old.stat().ephemeralOwner()).isZero();
         assertThat(old.storedStat().ephemeralOwner()).isEqualTo(0x8000_0000_0000_0005L);
-        Znode changed = old.withContent("/old-ttl", old.content().withData(new byte[] {1}));
+        Znode changed = old.withContent(old.content().withData(new byte[] {1}));
         assertThat(changed.isTtl()).isTrue();
         assertThat(changed.ttlMillis()).isEqualTo(5);
     }

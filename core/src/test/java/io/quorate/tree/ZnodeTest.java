@@ -6,6 +6,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.protocol.txn.Txn;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -53,6 +54,28 @@ class ZnodeTest {
                 longs[random.nextInt(longs.length)]);
     }
 
+    @Test
+    void setDataFastPathMatchesAFullRebuild() {
+        Random random = new Random(3);
+        ZnodeDigest digest = new ZnodeDigest();
+        for (int i = 0; i < 2000; i++) {
+            String path = "/x/" + "n".repeat(1 + i % 200);
+            byte[] data = i % 7 == 0 ? null : new byte[random.nextInt(1500)];
+            StoredStat old = anyStat(random);
+            StoredStat other = anyStat(random);
+            long mzxid = i % 3 == 0 ? old.czxid() : other.mzxid();
+            long mtime = i % 5 == 0 ? old.ctime() : other.mtime();
+            StoredStat stat = new StoredStat(old.czxid(), mzxid, old.ctime(), mtime, other.version(), old.cversion(),
+                    old.aversion(), old.ephemeralOwner(), old.pzxid());
+            Znode changed = packed(path, new byte[random.nextInt(1500)], old)
+                    .modified(data, mzxid, mtime, other.version())
+                    .digested(digest, path.getBytes(StandardCharsets.UTF_8), path.length());
+            Znode made = Znode.at(path, new ZnodeContent(data, Acl.OPEN, stat));
+            assertThat(Znode.recordOf(changed)).isEqualTo(Znode.recordOf(made));
+            assertThat(changed.data()).isEqualTo(data);
+        }
+    }
+
     /// This update has a fast path, which must give the same result as building the znode anew.
     @Test
     void childUpdateFastPathMatchesAFullRebuild() {
@@ -63,7 +86,7 @@ class ZnodeTest {
             StoredStat other = anyStat(random);
             ChildHistory history = new ChildHistory(other.cversion(), other.pzxid());
             ZnodeContent content = new ZnodeContent(data, Acl.OPEN, anyStat(random));
-            Znode changed = Znode.at(path, content).withChildren(Children.EMPTY, history, path);
+            Znode changed = Znode.at(path, content).withChildren(Children.EMPTY, history, i % 10 == 0);
             Znode made = Znode.at(path, content.withChildHistory(history));
             assertThat(changed.storedStat()).isEqualTo(made.storedStat());
             assertThat(changed.digest()).isEqualTo(made.digest());
@@ -80,7 +103,7 @@ class ZnodeTest {
         Znode znode = packed("/a", data, StoredStat.ZERO);
         assertThat(znode.data()).isEqualTo(data);
         assertThat(znode.dataLength()).isEqualTo(length);
-        Znode changed = znode.withContent("/a", znode.content().withAversion(3));
+        Znode changed = znode.withContent(znode.content().withAversion(3));
         assertThat(changed.data()).isEqualTo(data);
     }
 
@@ -110,7 +133,7 @@ class ZnodeTest {
         Znode none = Znode.at("/a", new ZnodeContent(null, null, StoredStat.ZERO));
         assertThat(none.data()).isNull();
         assertThat(none.dataLength()).isZero();
-        assertThat(none.withContent("/a", none.content().withAversion(3)).data())
+        assertThat(none.withContent(none.content().withAversion(3)).data())
                 .isNull();
         assertThat(packed("/a", new byte[0], StoredStat.ZERO).data()).isEmpty();
     }

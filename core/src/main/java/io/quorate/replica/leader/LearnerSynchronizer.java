@@ -127,7 +127,7 @@ public final class LearnerSynchronizer {
 
     private void sendSnapshot(Learner learner, Tree tree, SnapshotPart alreadyReceived) {
         send(learner, new PeerMessage.Snap(tree.zxid(), alreadyReceived));
-        outbox.emit(new Effect.SendSnapshot(learner.link(), tree, alreadyReceived));
+        outbox.emit(new Effect.SendSnapshot(learner.link(), tree.seal(), alreadyReceived));
         if (learner.supportsFailover() && settings.failover().holdsClients()) {
             send(learner, new PeerMessage.LastMove(history.lastMove()));
         }

@@ -9,6 +9,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.tree.Applied;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
+import io.quorate.tree.TreeDraft;
 import io.quorate.zab.synchronization.RecentTxns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ public final class History {
     private final RecentTxns recent;
     private final RecentChanges recentChanges;
     private final ArrayDeque<Entry> pending = new ArrayDeque<>();
+
+    /// Lets the txns of a batch share their pages: on the leader when they are proposed, elsewhere when applied.
+    private final TreeDraft draft = new TreeDraft();
 
     private Tree tree;
     private Zxid lastLogged;
@@ -65,7 +69,7 @@ public final class History {
         currentEpoch = recovered.currentEpoch();
     }
 
-    /// The state after all applied txns.
+    /// The state after all applied txns. It must be {@linkplain Tree#seal sealed} before another thread gets it.
     public Tree tree() {
         return tree;
     }
@@ -73,7 +77,13 @@ public final class History {
     /// On the leader, the state after all logged txns, durable or not. The next write is validated against it.
     public Tree preparedTree() {
         Entry last = pending.peekLast();
-        return last == null || last.applied() == null ? tree : last.applied().tree();
+        return draft.open(last == null || last.applied() == null ? tree : last.applied().tree());
+    }
+
+    /// The znodes of the newest state will probably be read after later txns: a batch has ended, and so a commit is
+    /// likely to end here, or a read waits for the last proposal. This affects only speed.
+    public void keepNewestState() {
+        draft.seal();
     }
 
     public RecentTxns recent() {
@@ -196,6 +206,7 @@ public final class History {
     private void resetTo(Tree other) {
         pending.clear();
         recent.clear();
+        draft.close();
         tree = other;
         recentChanges.reset(tree.zxid());
         lastLogged = tree.zxid();
@@ -208,7 +219,7 @@ public final class History {
         pendingCommands++;
         pendingRewrites++;
         replacement = restored;
-        outbox.emit(new Effect.ReplaceState(restored));
+        outbox.emit(new Effect.ReplaceState(restored.seal()));
     }
 
     // ---- storage completions
@@ -230,6 +241,7 @@ public final class History {
         pendingCommands--;
         recent.clear();
         txns.forEach(recent::add);
+        draft.close();
         tree = reloaded;
         recentChanges.reset(tree.zxid());
         lastLogged = reloaded.zxid();
@@ -268,7 +280,7 @@ public final class History {
             pending.removeFirst();
             Applied applied = entry.applied() != null
                     ? entry.applied()
-                    : tree.apply(entry.txn().header(), entry.txn().txn());
+                    : draft.open(tree).apply(entry.txn().header(), entry.txn().txn());
             tree = applied.tree();
             recent.add(entry.txn());
             recentChanges.add(zxid, applied.changes());

@@ -1,0 +1,19 @@
+package io.quorate.tree;
+
+import io.quorate.model.SessionId;
+
+/// The parts of a {@link Tree} that most txns do not change, and that consecutive trees therefore share.
+///
+/// @param transientBytes the {@linkplain MemoryCost logical size} of the ephemerals and containers
+record TreeIndexes(
+        OrderedMap<SessionId, Integer> sessions,
+        OrderedMap<SessionId, OrderedMap<String, Boolean>> ephemerals,
+        OrderedMap<String, Boolean> containers,
+        OrderedMap<String, Boolean> ttls,
+        OrderedMap<String, Boolean> quotas,
+        AclTable acls,
+        PastDigests pastDigests,
+        int ephemeralCount,
+        long transientBytes,
+        long ttlsCreated,
+        long ttlsDeleted) {}

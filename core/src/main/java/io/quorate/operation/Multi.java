@@ -24,7 +24,7 @@ final class Multi {
     private Multi() {}
 
     static Txn prepare(Request.Multi request, Caller caller, WriteContext context) {
-        if (request.op() != OpCode.MULTI || !request.operations().stream().allMatch(Multi::isValidMember)) {
+        if (request.op() != OpCode.MULTI || !areValidMembers(request.operations())) {
             return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
         }
         // A provisional zxid: the real one differs at the start of an epoch, but no check depends on it.
@@ -69,6 +69,15 @@ final class Multi {
         return List.copyOf(txns);
     }
 
+    private static boolean areValidMembers(List<Request> operations) {
+        for (Request operation : operations) {
+            if (!isValidMember(operation)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static boolean isValidMember(Request operation) {
         // A null path makes the whole multi invalid, even if an earlier operation fails.
         return switch (operation) {
@@ -103,8 +112,10 @@ final class Multi {
     static Response reply(Request request, TxnResult result) {
         List<Request> operations = request instanceof Request.Multi multi ? multi.operations() : List.of();
         List<Response.Result> results = new ArrayList<>(operations.size());
-        boolean extended =
-                operations.stream().anyMatch(operation -> operation.op().isExtension());
+        boolean extended = false;
+        for (Request operation : operations) {
+            extended |= operation.op().isExtension();
+        }
         if (extended && addExtendedResults(operations, result.parts(), results)) {
             return new Response.Multi(List.copyOf(results));
         }

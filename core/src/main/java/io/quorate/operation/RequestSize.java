@@ -44,10 +44,13 @@ public final class RequestSize {
                     case Request.Create create -> upperBound(create.data()) + upperBound(create.acl());
                     case Request.SetData setData -> upperBound(setData.data());
                     case Request.SetAcl setAcl -> upperBound(setAcl.acl());
-                    case Request.Multi multi ->
-                        multi.operations().stream()
-                                .mapToLong(RequestSize::upperBound)
-                                .sum();
+                    case Request.Multi multi -> {
+                        long bytes = 0;
+                        for (Request operation : multi.operations()) {
+                            bytes += upperBound(operation);
+                        }
+                        yield bytes;
+                    }
                     case Request.Reconfig reconfig ->
                         upperBound(reconfig.joining())
                                 + upperBound(reconfig.leaving())

@@ -52,8 +52,13 @@ final class TxnSize {
                     case Txn.SetAcl setAcl ->
                         RequestSize.upperBound(setAcl.path()) + RequestSize.upperBound(setAcl.acl());
                     case Txn.Check check -> RequestSize.upperBound(check.path());
-                    case Txn.Multi multi ->
-                        multi.txns().stream().mapToLong(TxnSize::upperBound).sum();
+                    case Txn.Multi multi -> {
+                        long bytes = 0;
+                        for (Txn member : multi.txns()) {
+                            bytes += upperBound(member);
+                        }
+                        yield bytes;
+                    }
                     // Its size was already limited when it was prepared.
                     case Txn.CloseSession ignored -> 0;
                     case Txn.CreateSession ignored -> 0;

@@ -138,7 +138,8 @@ public final class RecentChanges {
             since = changes.isEmpty() ? since : zxid;
             return;
         }
-        for (Change change : changes) {
+        for (int i = 0; i < changes.size(); i++) {
+            Change change = changes.get(i);
             byte[] path = change.path().getBytes(StandardCharsets.UTF_8);
             Segment segment = segmentFor(Segment.HEADER_BYTES + path.length);
             bytes -= segment.aclBytes;

@@ -149,7 +149,7 @@ public final class Replica {
             reportRestoreResult();
             Tree tree = history.tree();
             if (snapshotSchedule.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
-                outbox.emit(new Effect.TakeSnapshot(tree));
+                outbox.emit(new Effect.TakeSnapshot(tree.seal()));
             }
         }
     }
@@ -159,6 +159,7 @@ public final class Replica {
         switch (event) {
             case Event.Tick(long nowNanos, long wallMillis) -> {
                 clock.set(nowNanos, wallMillis);
+                history.keepNewestState();
                 context.listening().advance();
                 context.memory().onTick();
                 pipeline.onTick();
@@ -301,7 +302,7 @@ public final class Replica {
 
     /// The state after all applied txns. It is immutable, so any thread may read it.
     public Tree tree() {
-        return history.tree();
+        return history.tree().seal();
     }
 
     public Status status() {

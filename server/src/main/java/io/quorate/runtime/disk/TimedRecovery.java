@@ -43,6 +43,11 @@ public final class TimedRecovery implements TreeLoader<Tree> {
         return recovery.apply(state, txn);
     }
 
+    @Override
+    public Tree finish(Tree state) {
+        return recovery.finish(state);
+    }
+
     /// Records the measurements. Call it right after recovery.
     public void report(Measurements measurements) {
         measurements.recordDuration(Metric.STARTUP_SNAP_LOAD_TIME, logBeganNanos - snapshotBeganNanos);

@@ -6,11 +6,17 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
+import io.quorate.tree.TreeDraft;
 import io.quorate.tree.TtlForms;
 
 /// Rebuilds the tree from a snapshot and the log. Txns are applied by the same code as in normal operation.
 public final class TreeRecovery implements TreeLoader<Tree> {
+    /// A draft keeps its txns in memory until it is sealed.
+    private static final int MAX_DRAFT_BYTES = 1 << 20;
+
     private final TtlForms forms;
+    private final TreeDraft draft = new TreeDraft();
+    private long draftBytes;
     private TreeBuilder builder;
 
     public TreeRecovery(TtlForms forms) {
@@ -36,6 +42,17 @@ public final class TreeRecovery implements TreeLoader<Tree> {
 
     @Override
     public Tree apply(Tree state, LoggedTxn txn) {
-        return state.apply(txn.header(), txn.txn()).tree();
+        draftBytes += txn.encoded().length;
+        if (draftBytes > MAX_DRAFT_BYTES) {
+            draft.seal();
+            draftBytes = 0;
+        }
+        return draft.open(state).apply(txn.header(), txn.txn()).tree();
+    }
+
+    @Override
+    public Tree finish(Tree state) {
+        draft.close();
+        return state.seal();
     }
 }

@@ -206,7 +206,7 @@ final class Recovery<T extends SnapshotSource> {
         }
         List<LoggedTxn> recent = replay.recent(last);
         compareDigests(replay.state, recent);
-        return new RecoveredState<>(replay.state, recent, last, true, replay.txns, replay.bytes);
+        return new RecoveredState<>(loader.finish(replay.state), recent, last, true, replay.txns, replay.bytes);
     }
 
     /// Compares the tree with the digest that the leader stored in the last txn. A mismatch is only a warning,

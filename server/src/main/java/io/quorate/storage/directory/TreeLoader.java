@@ -19,4 +19,9 @@ public interface TreeLoader<T extends SnapshotSource> {
     T empty();
 
     T apply(T state, LoggedTxn txn);
+
+    /// Called after the last txn. Returns `state` in a form that other threads may use.
+    default T finish(T state) {
+        return state;
+    }
 }

@@ -195,7 +195,8 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         }
         // Neighbors get consecutive numbers, so that they do not displace each other.
         int pageNumber = (int) (position >>> (POSITION_BITS * (level + 1)));
-        Object[] writable = owned.writable(page, OwnedPages.placeBelow(place, (long) level << Integer.SIZE) + pageNumber);
+        Object[] writable =
+                owned.writable(page, OwnedPages.placeBelow(place, (long) level << Integer.SIZE) + pageNumber);
         writable[slot] = stored;
         return writable;
     }

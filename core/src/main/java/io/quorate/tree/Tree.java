@@ -415,7 +415,7 @@ public final class Tree implements SnapshotSource {
 
     @Override
     public String toString() {
-        return "Tree[zxid=" + zxid + ", znodes=" + znodeCount + ", sessions=" + sessions().size() + ", digest=" + digest
-                + "]";
+        return "Tree[zxid=" + zxid + ", znodes=" + znodeCount + ", sessions="
+                + sessions().size() + ", digest=" + digest + "]";
     }
 }

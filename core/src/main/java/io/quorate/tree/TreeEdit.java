@@ -97,8 +97,17 @@ final class TreeEdit {
             return last;
         }
         indexes = new TreeIndexes(
-                sessions, ephemerals, containers, ttls, quotas, acls, pastDigests,
-                ephemeralCount, transientBytes, ttlsCreated, ttlsDeleted);
+                sessions,
+                ephemerals,
+                containers,
+                ttls,
+                quotas,
+                acls,
+                pastDigests,
+                ephemeralCount,
+                transientBytes,
+                ttlsCreated,
+                ttlsDeleted);
         return indexes;
     }
 

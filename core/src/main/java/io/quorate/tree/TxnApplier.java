@@ -153,9 +153,7 @@ final class TxnApplier {
 
     private TxnResult setAcl(Txn.SetAcl setAcl) {
         List<Acl> acl = edit.intern(setAcl.acl());
-        Stat stat = update(
-                setAcl.path(),
-                znode -> znode.content().withAcl(acl).withAversion(setAcl.version()));
+        Stat stat = update(setAcl.path(), znode -> znode.content().withAcl(acl).withAversion(setAcl.version()));
         return stat == null ? TxnResult.failed(setAcl.type(), ErrorCode.NO_NODE) : TxnResult.ok(setAcl.type(), stat);
     }
 

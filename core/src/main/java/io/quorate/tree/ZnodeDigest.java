@@ -98,7 +98,8 @@ final class ZnodeDigest {
     }
 
     static boolean isExempt(byte[] path, int from, int to) {
-        return to - from >= EXEMPT.length && ZnodeName.compare(path, from, EXEMPT.length, EXEMPT, 0, EXEMPT.length) == 0;
+        return to - from >= EXEMPT.length
+                && ZnodeName.compare(path, from, EXEMPT.length, EXEMPT, 0, EXEMPT.length) == 0;
     }
 
     /// Updates `digest` after only cversion and pzxid have changed, without reading the path or data. CRC-32 is

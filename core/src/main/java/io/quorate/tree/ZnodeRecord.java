@@ -103,7 +103,8 @@ final class ZnodeRecord {
                 | (mtime == (long) LONG.get(record, at + CTIME_OFFSET) ? 0 : MTIME)
                 | (version == 0 ? 0 : VERSION);
         byte[] bytes = allocate(at, flags, data, 0, data == null ? 0 : data.length);
-        System.arraycopy(record, NAME_LENGTH_OFFSET, bytes, NAME_LENGTH_OFFSET, at + DIGEST_OFFSET - NAME_LENGTH_OFFSET);
+        System.arraycopy(
+                record, NAME_LENGTH_OFFSET, bytes, NAME_LENGTH_OFFSET, at + DIGEST_OFFSET - NAME_LENGTH_OFFSET);
         writeLong(bytes, at, flags, MZXID, mzxid);
         writeLong(bytes, at, flags, MTIME, mtime);
         writeInt(bytes, at, flags, VERSION, version);

@@ -58,7 +58,9 @@ class TreeDraftTest {
             int kind = random.nextInt(10);
             Txn txn = kind < 3 ? setData(path, step) : kind < (step < steps / 2 ? 9 : 4) ? create(path) : delete(path);
             Pair before = pair;
-            assertSameZnode(draft.open(before.drafted()).findForUpdate(path), before.copied().find(path));
+            assertSameZnode(
+                    draft.open(before.drafted()).findForUpdate(path),
+                    before.copied().find(path));
             pair = apply(before, txn);
             if (random.nextInt(300) == 0) {
                 // As after a refused write: the txn is dropped, and the next one continues from the tree before it.
@@ -111,7 +113,8 @@ class TreeDraftTest {
         Pair second = apply(first, setData("/a", 2));
         Pair deleted = apply(second, delete("/a"));
         assertThat(Objects.requireNonNull(first.drafted().find("/a")).version()).isEqualTo(1);
-        assertThat(Objects.requireNonNull(second.drafted().find("/a")).version()).isEqualTo(2);
+        assertThat(Objects.requireNonNull(second.drafted().find("/a")).version())
+                .isEqualTo(2);
         assertThat(deleted.drafted().find("/a")).isNull();
     }
 

@@ -65,8 +65,16 @@ class ZnodeTest {
             StoredStat other = anyStat(random);
             long mzxid = i % 3 == 0 ? old.czxid() : other.mzxid();
             long mtime = i % 5 == 0 ? old.ctime() : other.mtime();
-            StoredStat stat = new StoredStat(old.czxid(), mzxid, old.ctime(), mtime, other.version(), old.cversion(),
-                    old.aversion(), old.ephemeralOwner(), old.pzxid());
+            StoredStat stat = new StoredStat(
+                    old.czxid(),
+                    mzxid,
+                    old.ctime(),
+                    mtime,
+                    other.version(),
+                    old.cversion(),
+                    old.aversion(),
+                    old.ephemeralOwner(),
+                    old.pzxid());
             Znode changed = packed(path, new byte[random.nextInt(1500)], old)
                     .modified(data, mzxid, mtime, other.version())
                     .digested(digest, path.getBytes(StandardCharsets.UTF_8), path.length());
@@ -133,8 +141,7 @@ class ZnodeTest {
         Znode none = Znode.at("/a", new ZnodeContent(null, null, StoredStat.ZERO));
         assertThat(none.data()).isNull();
         assertThat(none.dataLength()).isZero();
-        assertThat(none.withContent(none.content().withAversion(3)).data())
-                .isNull();
+        assertThat(none.withContent(none.content().withAversion(3)).data()).isNull();
         assertThat(packed("/a", new byte[0], StoredStat.ZERO).data()).isEmpty();
     }
 

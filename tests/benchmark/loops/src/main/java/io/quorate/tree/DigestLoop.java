@@ -11,7 +11,8 @@ public class DigestLoop extends Microbenchmark {
     private static final String PATH = "/some/path/of/thirty/characters";
 
     private final byte[] path = PATH.getBytes(StandardCharsets.UTF_8);
-    private final byte[] record = Znode.recordOf(Znode.at(PATH, new ZnodeContent(new byte[100], Acl.OPEN, StoredStat.ZERO)));
+    private final byte[] record =
+            Znode.recordOf(Znode.at(PATH, new ZnodeContent(new byte[100], Acl.OPEN, StoredStat.ZERO)));
     private final ZnodeDigest digest = new ZnodeDigest();
 
     @Benchmark

@@ -144,6 +144,49 @@ final class FollowingTest {
         assertThat(follower.status().serving()).isFalse();
     }
 
+    private LinkId followInBroadcast() {
+        LinkId link = acceptEpoch();
+        step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.ZERO)));
+        step(new Event.FromLeader(link, new PeerMessage.NewLeader(START, "")));
+        step(new Event.FromLeader(link, new PeerMessage.UpToDate()));
+        effects.clear();
+        return link;
+    }
+
+    private void receiveTogether(LinkId link, PeerMessage.FromLeader... messages) {
+        Effects fresh = new Effects();
+        for (int i = 0; i < messages.length; i++) {
+            Event next = i + 1 < messages.length ? new Event.FromLeader(link, messages[i + 1]) : null;
+            follower.step(new Event.FromLeader(link, messages[i]), next, fresh);
+        }
+        effects.addAll(fresh.drain());
+    }
+
+    @Test
+    void commitsOfARunAreAppliedWhicheverPacketEndsIt() {
+        LinkId link = followInBroadcast();
+        receiveTogether(link, new PeerMessage.Proposal(txn(1)), new PeerMessage.Proposal(txn(2)));
+        step(new Event.LogFlushed(Zxid.of(1, 2)));
+        assertThat(sent()).containsExactly(new PeerMessage.Ack(Zxid.of(1, 1)), new PeerMessage.Ack(Zxid.of(1, 2)));
+
+        receiveTogether(link, new PeerMessage.Commit(Zxid.of(1, 1)), new PeerMessage.Proposal(txn(3)));
+        assertThat(follower.tree().zxid()).isEqualTo(Zxid.of(1, 1));
+        receiveTogether(link, new PeerMessage.Commit(Zxid.of(1, 2)), new PeerMessage.LeaderPing(Zxid.of(1, 3)));
+        assertThat(follower.tree().zxid()).isEqualTo(Zxid.of(1, 2));
+    }
+
+    @Test
+    void packetsAfterAGapInARunAreNeitherLoggedNorAnswered() {
+        LinkId link = followInBroadcast();
+        receiveTogether(
+                link,
+                new PeerMessage.Proposal(txn(2)),
+                new PeerMessage.Proposal(txn(1)),
+                new PeerMessage.LeaderPing(Zxid.of(1, 2)));
+        assertThat(effects).doesNotHaveAnyElementsOfTypes(Effect.Append.class, Effect.SendToPeer.class);
+        assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
+    }
+
     @Test
     void bufferOverflowDuringTruncationClosesTheLink() {
         LinkId link = acceptEpoch();

@@ -7,7 +7,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
@@ -17,18 +16,15 @@ import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.leader.Learner;
 import io.quorate.replica.leader.ObserverMaster;
 import io.quorate.replica.learner.DeferredSnapshot;
-import io.quorate.replica.learner.DigestCheck;
 import io.quorate.replica.learner.LeaderLink;
 import io.quorate.replica.learner.LearnerRole;
 import io.quorate.replica.learner.ReceivedProposals;
 import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.replica.learner.TruncationBuffer;
-import io.quorate.replica.state.AfterTxn;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
-import io.quorate.tree.Applied;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -84,12 +80,9 @@ public final class Following implements Role {
     private final ObserverMaster observers;
     private final LearnerRole role;
     private final ReceivedProposals proposals;
-    private final DigestCheck digests;
+    private final CommittedTxns committedTxns;
     private final DeferredSnapshot deferredSnapshot;
     private final TruncationBuffer buffered;
-
-    /// The leader's replies to revalidations, which wait until the txns before them are applied.
-    private final AfterTxn revalidations = new AfterTxn();
 
     private boolean leaderSupportsFailover;
     private List<ServerId> inSync = List.of();
@@ -125,12 +118,12 @@ public final class Following implements Role {
         forwarding.setHasObserverMaster(!role.knowsLeader());
         observers = new ObserverMaster(context, pipeline, forwarding);
         proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
-        digests = new DigestCheck(history, outbox);
+        committedTxns = new CommittedTxns(context, pipeline, forwarding, observers, this::failAndRequireSnapshot);
         buffered = new TruncationBuffer(settings);
         boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver();
         deferredSnapshot = new DeferredSnapshot(settings, context.membership(), clock, defers);
         if (deferredSnapshot.isDeferred()) {
-            digests.ignoreUntilFirstMatch();
+            committedTxns.ignoreDigestsUntilFirstMatch();
         }
     }
 
@@ -319,7 +312,7 @@ public final class Following implements Role {
             case PeerMessage.Trunc(Zxid zxid) -> onTrunc(zxid);
             case PeerMessage.Snap ignored -> {
                 startSync(SyncMode.SNAP);
-                digests.ignoreUntilFirstMatch();
+                committedTxns.ignoreDigestsUntilFirstMatch();
             }
             case PeerMessage.Proposal(LoggedTxn txn) -> onProposal(txn);
             case PeerMessage.Commit(Zxid zxid) -> onCommit(zxid);
@@ -327,7 +320,8 @@ public final class Following implements Role {
             case PeerMessage.NewLeader(Zxid ignored, String config) -> onNewLeader(config);
             case PeerMessage.UpToDate ignored -> onUpToDate();
             case PeerMessage.LeaderPing(Zxid zxid) -> onPing(zxid);
-            case PeerMessage.Revalidated(SessionId session, boolean valid) -> onRevalidated(session, valid);
+            case PeerMessage.Revalidated(SessionId session, boolean valid) ->
+                committedTxns.onRevalidated(session, valid, proposals.committed());
             case PeerMessage.HandOver(ServerId next) -> onHandOver(next);
             case PeerMessage.HandOverRefused(String reason) -> outbox.emit(new Effect.HandOverRefused(reason));
             case PeerMessage.LastMove(Zxid zxid) -> {
@@ -354,15 +348,6 @@ public final class Following implements Role {
         if (phase == Phase.BROADCAST) {
             send(new PeerMessage.LearnerPing(ping, forwarding.drainTouched()));
             pipeline.onSessionsRenewed(clock.nowNanos());
-        }
-    }
-
-    /// The txn that logs this move must be applied before the connection opens, or it would look like a later move.
-    private void onRevalidated(SessionId session, boolean valid) {
-        if (forwarding.logsSessionMoves()) {
-            revalidations.add(proposals.committed(), () -> observers.onRevalidated(session, valid));
-        } else {
-            observers.onRevalidated(session, valid);
         }
     }
 
@@ -564,12 +549,11 @@ public final class Following implements Role {
         if (phase.compareTo(Phase.NEW_LEADER_ACKED) >= 0
                 || (phase == Phase.SYNCHRONIZATION && history.hasNoPendingCommands())) {
             // Also apply during a DIFF, so that a long DIFF does not accumulate in memory.
-            history.apply(proposals.committed(), this::beforeApplying, this::onApplied);
+            committedTxns.apply(proposals.committed());
         }
         if (phase == Phase.BROADCAST) {
             proposals.acknowledgeFlushed(this::acknowledge);
-            revalidations.runUpTo(history.tree().zxid());
-            observers.completeSyncs(forwarding.completeSyncs(history.tree().zxid()));
+            committedTxns.releaseReplies();
             observers.startPendingSyncs();
         }
     }
@@ -579,23 +563,6 @@ public final class Following implements Role {
         if (!role.isObserver()) {
             send(ack);
         }
-    }
-
-    private void onApplied(LoggedTxn txn, Applied applied) {
-        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
-            forwarding.touch(txn.header().session(), timeoutMillis);
-        }
-        pipeline.onCommit(txn, applied);
-        observers.onApplied(txn);
-        if (!digests.verify(txn, applied.tree())) {
-            failAndRequireSnapshot(Sentence.of("the tree differs from the leader's after txn %s", txn.zxid()));
-        }
-    }
-
-    /// Earlier syncs complete before a later write becomes visible.
-    private void beforeApplying(Zxid next) {
-        revalidations.runBefore(next);
-        observers.completeSyncs(forwarding.completeSyncsBefore(next));
     }
 
     private boolean expect(Phase expected, String packet) {

@@ -63,8 +63,9 @@ public final class EffectExecutor {
     /// Messages to clients and peers are flushed together at the end.
     ///
     /// @param mayFlushInline whether an inline flush would delay at most one client
+    /// @return whether the log was flushed inline
     @SuppressWarnings("IfChainToSwitch") // the effects of reads and writes must not pay for the general switch
-    void execute(List<Effect> effects, boolean mayFlushInline) {
+    boolean execute(List<Effect> effects, boolean mayFlushInline) {
         for (int i = 0; i < effects.size(); i++) {
             Effect effect = effects.get(i);
             if (effect instanceof Effect.SendToClient send) {
@@ -92,6 +93,7 @@ public final class EffectExecutor {
             stats.diskCondition().flushOnLoop(() -> storage.executeInline(storageCommands));
         }
         storageCommands.clear();
+        return inline;
     }
 
     private void execute(Effect.SendToClient send) {

@@ -49,6 +49,9 @@ public final class ReplicaLoop implements ReplicaAccess {
     /// Also set during each step, so it stays set if the step throws and the replica is never used again.
     private boolean stopped;
 
+    /// Whether the last batch has flushed the log on this thread, so that its completion is in the inbox.
+    private boolean flushedInline;
+
     public ReplicaLoop(
             Replica replica,
             ReplicaEventLoop eventLoop,
@@ -68,8 +71,9 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     public void start() {
         eventLoop.execute(() -> guarded(() -> {
-            replica.start(now(), effects);
-            finishBatch();
+            long nowNanos = System.nanoTime();
+            replica.start(new Event.Tick(nowNanos, System.currentTimeMillis()), effects);
+            finishBatch(nowNanos);
             scheduleWakeUp();
             inbox.setWakeUp(() -> eventLoop.execute(this::runIteration));
         }));
@@ -104,6 +108,10 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     private void runIteration() {
         guarded(this::work);
+        if (flushedInline) {
+            // The reply need not wait for another poll of the sockets.
+            guarded(this::work);
+        }
         if (!stopped && inbox.hasMore(takesRequests())) {
             eventLoop.executeNextIteration(this::runIteration);
         }
@@ -137,14 +145,14 @@ public final class ReplicaLoop implements ReplicaAccess {
     private void batch(List<Event> events) {
         long began = System.nanoTime();
         activeClients.record(events, began);
-        replica.step(now(), effects);
+        replica.step(new Event.Tick(began, System.currentTimeMillis()), effects);
         for (int i = 0; i < events.size(); i++) {
             if (i % PREFETCH_EVENTS == 0) {
                 replica.prefetch(events.subList(i, Math.min(i + PREFETCH_EVENTS, events.size())));
             }
             replica.step(events.get(i), i + 1 < events.size() ? events.get(i + 1) : null, effects);
         }
-        finishBatch();
+        finishBatch(began);
         long tookNanos = System.nanoTime() - began;
         if (!events.isEmpty() && events.getFirst() instanceof Event.ClientRequest) {
             // Measure only batches of client events. Events from peers and storage come first in a batch, and
@@ -154,7 +162,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         metrics.recordBatch(events.size(), tookNanos);
     }
 
-    private void finishBatch() {
+    private void finishBatch(long beganNanos) {
         // Publish first: a client that gets a reply and then queries the status must not see an older state.
         Status now = replica.status();
         Tree tree = replica.tree();
@@ -163,8 +171,8 @@ public final class ReplicaLoop implements ReplicaAccess {
         metrics.onStatus(now);
         metrics.onTree(tree);
         // With learners, an inline flush would delay the processing of their acks.
-        boolean mayFlushInline = now.learners().connected() == 0 && activeClients.hasAtMostOne(System.nanoTime());
-        executor.execute(effects.drain(), mayFlushInline);
+        boolean mayFlushInline = now.learners().connected() == 0 && activeClients.hasAtMostOne(beganNanos);
+        flushedInline = executor.execute(effects.drain(), mayFlushInline);
     }
 
     /// Schedules a wake-up only if it is earlier than the pending one. Waking too early is harmless.
@@ -179,9 +187,5 @@ public final class ReplicaLoop implements ReplicaAccess {
                 }
             });
         }
-    }
-
-    private static Event.Tick now() {
-        return new Event.Tick(System.nanoTime(), System.currentTimeMillis());
     }
 }

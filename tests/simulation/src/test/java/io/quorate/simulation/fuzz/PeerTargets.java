@@ -6,6 +6,7 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionCodec.Hello;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PacketReader;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import java.util.ArrayList;
@@ -24,15 +25,21 @@ final class PeerTargets {
 
     /// An input is the stream of packets that a learner receives.
     static void fromLeader(byte[] stream) throws Exception {
-        packets(stream, PeerCodec::readFromLeader);
+        packets(stream, PeerCodec::readFromLeader, PacketReader::readFromLeader);
     }
 
     /// An input is the stream of packets that a leader receives.
     static void fromLearner(byte[] stream) throws Exception {
-        packets(stream, PeerCodec::readFromLearner);
+        packets(stream, PeerCodec::readFromLearner, PacketReader::readFromLearner);
     }
 
-    private static void packets(byte[] stream, Function<JuteReader, PeerMessage> codec) throws Exception {
+    private interface Direction {
+        @Nullable
+        PeerMessage read(PacketReader reader, byte[] bytes, int offset, int length);
+    }
+
+    private static void packets(byte[] stream, Function<JuteReader, PeerMessage> codec, Direction direction)
+            throws Exception {
         Received whole = GuardedDecoder.decodeOrNull(stream, () -> new Received(codec).take(stream, 0, stream.length));
         if (whole == null) {
             throw new AssertionError("a malformed packet must be recorded, not thrown");
@@ -47,6 +54,28 @@ final class PeerTargets {
         DeepEquality.check(whole.error == null, cut.error == null);
         whole.messages.forEach(message -> writeAndRead(message, codec));
         checkPrefixes(stream, PeerCodec::sizeOfPacket);
+        checkReader(stream, direction, whole);
+    }
+
+    /// The reader of a link must agree with the codec, except that it skips ACKs.
+    private static void checkReader(byte[] stream, Direction direction, Received expected) {
+        PacketReader reader = new PacketReader(JuteReader.MAX_BUFFER_BYTES);
+        int packets = 0;
+        boolean malformed = false;
+        try {
+            PeerMessage message;
+            int at = 0;
+            while ((message = direction.read(reader, stream, at, stream.length - at)) != null) {
+                at += reader.consumedBytes();
+                packets += reader.consumedPackets();
+                DeepEquality.check(expected.messages.get(packets - 1), message);
+            }
+        } catch (MalformedException _) {
+            malformed = true;
+        }
+        DeepEquality.check(expected.messages.size(), packets);
+        // Only the reader limits the size of a whole packet, also of an incomplete one.
+        DeepEquality.check(true, malformed || expected.error == null);
     }
 
     private static void writeAndRead(PeerMessage message, Function<JuteReader, PeerMessage> codec) {

@@ -1,0 +1,85 @@
+package io.quorate.replica.roles;
+
+import io.quorate.model.Sentence;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.leader.ObserverMaster;
+import io.quorate.replica.learner.DigestCheck;
+import io.quorate.replica.learner.RequestForwarding;
+import io.quorate.replica.state.AfterTxn;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.tree.Applied;
+import java.util.function.Consumer;
+
+/// Applies committed txns on a learner, and passes them to its clients and observers. The leader's replies to syncs and
+/// revalidations are passed on between the same txns as the leader has sent them.
+final class CommittedTxns {
+    private final History history;
+    private final RequestPipeline pipeline;
+    private final RequestForwarding forwarding;
+    private final ObserverMaster observers;
+    private final DigestCheck digests;
+    private final Consumer<Sentence> onMismatch;
+    private final AfterTxn revalidations = new AfterTxn();
+
+    /// @param onMismatch called with the reason if the tree differs from the leader's
+    CommittedTxns(
+            ServerContext context,
+            RequestPipeline pipeline,
+            RequestForwarding forwarding,
+            ObserverMaster observers,
+            Consumer<Sentence> onMismatch) {
+        history = context.history();
+        this.pipeline = pipeline;
+        this.forwarding = forwarding;
+        this.observers = observers;
+        digests = new DigestCheck(history, context.outbox());
+        this.onMismatch = onMismatch;
+    }
+
+    /// See {@link DigestCheck}.
+    void ignoreDigestsUntilFirstMatch() {
+        digests.ignoreUntilFirstMatch();
+    }
+
+    /// The txn that logs this move must be applied before the connection opens, or it would look like a later move.
+    void onRevalidated(SessionId session, boolean valid, Zxid committed) {
+        if (forwarding.logsSessionMoves()) {
+            revalidations.add(committed, () -> observers.onRevalidated(session, valid));
+        } else {
+            observers.onRevalidated(session, valid);
+        }
+    }
+
+    /// Applies the durable txns up to `committed`.
+    void apply(Zxid committed) {
+        history.apply(committed, this::beforeApplying, this::onApplied);
+    }
+
+    /// Passes on the replies that wait for no further txn.
+    void releaseReplies() {
+        revalidations.runUpTo(history.tree().zxid());
+        observers.completeSyncs(forwarding.completeSyncs(history.tree().zxid()));
+    }
+
+    /// Earlier syncs complete before a later write becomes visible.
+    private void beforeApplying(Zxid next) {
+        revalidations.runBefore(next);
+        observers.completeSyncs(forwarding.completeSyncsBefore(next));
+    }
+
+    private void onApplied(LoggedTxn txn, Applied applied) {
+        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
+            forwarding.touch(txn.header().session(), timeoutMillis);
+        }
+        pipeline.onCommit(txn, applied);
+        observers.onApplied(txn);
+        if (!digests.verify(txn, applied.tree())) {
+            onMismatch.accept(Sentence.of("the tree differs from the leader's after txn %s", txn.zxid()));
+        }
+    }
+}

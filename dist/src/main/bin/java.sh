@@ -197,7 +197,7 @@ server_tuning() {
   # Starts JMX when it is first used. Not with agents, whose class loaders may not find the class.
   case "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
     *-javaagent:* | *-agentlib:* | *-agentpath:* | *javax.management.builder.initial* | *" @"* | @*) ;;
-    *) echo -Djavax.management.builder.initial=io.quorate.admin.jmx.OnDemandBeanServer ;;
+    *) echo -Dio.quorate.jmx.onDemand=true ;;
   esac
 }
 

@@ -35,9 +35,10 @@ final class DefaultRun {
                 step("cores-ensemble-set-30x10-spread", 3, 2, 8),
                 // New servers for each measurement. No later step may inherit the ensemble with its 10,000 sessions.
                 step("start", 3, 1, 1),
+                step("start-cached", 3, 1, 1),
                 step("ensemble-memory-sessions", 3, 1, 1),
                 step("memory-empty", 3, 1, 1),
-                step("memory-busy", 3, 1, 1),
+                step("memory-burst", 3, 1, 1),
                 step("memory-filled-1000000", 3, 1, 1),
                 // Three servers.
                 step("failover-stopped", 3, 1, 4),

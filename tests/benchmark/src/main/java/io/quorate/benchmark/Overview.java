@@ -68,11 +68,13 @@ final class Overview {
     private static final List<Line> MEMORY = List.of(
             new Line("just started", "memory-empty", RESIDENT),
             new Line("under load: 5,000 writes/s", "memory-busy", RESIDENT),
+            new Line("under load: right after 500,000 writes at full speed", "memory-burst", RESIDENT),
             new Line("three servers with 10,000 sessions", "ensemble-memory-sessions", RESIDENT),
             new Line("a million znodes", "memory-filled-1000000", RESIDENT));
 
     private static final List<Line> STARTS = List.of(
-            new Line("start without data", "start", TIME),
+            new Line("start without data, without an AOT cache", "start", TIME),
+            new Line("start without data, with an AOT cache", "start-cached", TIME),
             new Line("restart with a million znodes, after kill -9", "restart", TIME));
 
     private static final List<Line> LARGE_TREE = List.of(
@@ -143,8 +145,8 @@ final class Overview {
 
                         The floor is a [minimal server](benchmark.md#who-is-compared) that only flushes and replies: it shows what this machine
                         allows. A goal is a ratio to ZooKeeper. If the floor misses it too, the goal is "beyond the floor", with the floor's
-                        ratio to ZooKeeper in brackets; then the aim is to come within a quarter of the floor. It is no limit for mixed loads.
-                        etcd does [other work](benchmark.md#etcd) than ZooKeeper for the same request.
+                        ratio to ZooKeeper in brackets; then the aim is to come within a quarter of the floor.
+                        The floor is no limit for mixed loads. etcd does [other work](benchmark.md#etcd) than ZooKeeper for the same request.
                         """,
                         table("operations per second", THROUGHPUT),
                         table("CPU time per operation, µs", with(SERVER_CPU, THROUGHPUT)))
@@ -162,7 +164,8 @@ final class Overview {
                         Resident memory (RSS) of each server, with the heap that its start script sets, after the same work since its start.
                         """, table("MB", MEMORY))
                 + section("Start and restart", """
-                        One server, until it replies to its first request. See [the method](benchmark.md#memory-and-start).
+                        One server, until it replies to its first request. In a start, all servers have the same kind of cache.
+                        See [the method](benchmark.md#memory-and-start).
                         """, table("time, ms", STARTS), table("CPU time, ms", with(CPU, STARTS)))
                 + section(
                         "Large trees",

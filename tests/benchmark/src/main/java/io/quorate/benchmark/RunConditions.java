@@ -2,6 +2,7 @@ package io.quorate.benchmark;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.management.OperatingSystemMXBean;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -75,8 +76,10 @@ record RunConditions(
 
     String text() {
         var text = new StringBuilder();
-        versions.forEach((candidate, version) ->
-                text.append(version.isEmpty() ? "" : Summary.displayName(candidate) + ": " + version + "\n"));
+        versions.forEach((candidate, version) -> text.append(
+                version.isEmpty() || candidate.equals(ServerUnderTest.Floor.NAME)
+                        ? ""
+                        : Summary.displayName(candidate) + ": " + version + "\n"));
         text.append(system)
                 .append(", ")
                 .append(processors)

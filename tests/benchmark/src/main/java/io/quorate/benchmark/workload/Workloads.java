@@ -144,6 +144,7 @@ public final class Workloads {
     private static List<Workload> lifecycle() {
         return List.of(
                 new Start(),
+                Start.withCache(),
                 new Restart(
                         "restart",
                         EnsembleSpec.STANDALONE.sizedFor(MANY),

@@ -9,7 +9,6 @@ import io.quorate.benchmark.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -44,9 +42,6 @@ import picocli.CommandLine.Option;
         })
 public final class BenchmarkMain implements Callable<Integer> {
     private static final int MIN_PORTS = 100;
-    private static final int ROUNDS = 5;
-    private static final Duration MEASURED = Duration.ofSeconds(2);
-    private static final Duration WARM_UP = Duration.ofSeconds(8);
 
     @Option(
             names = "--only",
@@ -221,46 +216,21 @@ public final class BenchmarkMain implements Callable<Integer> {
         return !all && only.isEmpty();
     }
 
-    /// `--rounds`, `--seconds` and `--warmup` also replace the values of the default run.
     private List<Step> steps(List<Workload> chosen) throws InvalidOption {
         checkRange("--seconds", seconds, 1, 60);
         checkRange("--rounds", rounds, 1, 50);
         checkRange("--warmup", warmUpSeconds, 1, 60);
         checkRange("--threads", threads, 1, 64);
-        if (isDefaultRun()) {
-            return DefaultRun.steps().stream()
-                    .map(step -> step(
-                            step.workload(),
-                            Objects.requireNonNullElse(rounds, step.rounds()),
-                            step.measured(),
-                            step.warmUp()))
-                    .toList();
-        }
-        int wanted = Objects.requireNonNullElse(rounds, ROUNDS);
-        return chosen.stream()
-                .map(workload -> step(workload, Math.min(wanted, workload.maxRounds()), MEASURED, WARM_UP))
-                .toList();
+        var pace = new Pace(rounds, seconds, warmUpSeconds);
+        return isDefaultRun() ? pace.defaultRun() : pace.steps(chosen);
     }
 
-    private Step step(Workload workload, int times, Duration measured, Duration warmUp) {
-        return new Step(
-                workload,
-                times,
-                seconds == null ? measured : Duration.ofSeconds(seconds),
-                warmUpSeconds == null ? warmUp : Duration.ofSeconds(warmUpSeconds));
-    }
-
-    /// The number and length of the measurements, as options.
+    /// For the conditions of the run.
     private String pace() {
-        if (isDefaultRun()) {
-            return "the default run's steps"
-                    + (rounds == null ? "" : " --rounds " + rounds)
-                    + (seconds == null ? "" : " --seconds " + seconds)
-                    + (warmUpSeconds == null ? "" : " --warmup " + warmUpSeconds);
-        }
-        return "--rounds " + Objects.requireNonNullElse(rounds, ROUNDS)
-                + " --seconds " + (seconds == null ? MEASURED.toSeconds() : seconds)
-                + " --warmup " + (warmUpSeconds == null ? WARM_UP.toSeconds() : warmUpSeconds);
+        var pace = new Pace(rounds, seconds, warmUpSeconds);
+        return isDefaultRun()
+                ? "the default run's steps" + pace.options()
+                : pace.withDefaults().options().strip();
     }
 
     private static final class InvalidOption extends Exception {

@@ -149,7 +149,8 @@ public final class Tree implements SnapshotSource {
             steps.push(sealed.origin);
             sealed = sealed.origin.previous;
         }
-        TxnApplier applier = new TxnApplier(new TreeEdit(sealed));
+        TxnApplier applier =
+                new TxnApplier(new TreeEdit(sealed, steps.size() > 1 ? new OwnedPages() : OwnedPages.NONE));
         Tree rebuilt = sealed;
         for (Origin step : steps) {
             rebuilt = applier.applyTo(rebuilt, step.header, step.txn).tree();
@@ -400,17 +401,7 @@ public final class Tree implements SnapshotSource {
         if (seal().root() == other.seal().root()) {
             return true;
         }
-        if (digest != other.digest || znodeCount != other.znodeCount) {
-            return false;
-        }
-        Iterator<ZnodeImage> theirs = other.znodes();
-        Iterator<ZnodeImage> ours = znodes();
-        while (ours.hasNext() && theirs.hasNext()) {
-            if (!ZnodeWalk.same(ours.next(), theirs.next())) {
-                return false;
-            }
-        }
-        return ours.hasNext() == theirs.hasNext();
+        return digest == other.digest && znodeCount == other.znodeCount && ZnodeWalk.same(znodes(), other.znodes());
     }
 
     @Override

@@ -126,6 +126,16 @@ final class ZnodeWalk implements ZnodeCursor {
         return new ZnodeImage(text, current().data(), acl(), stat());
     }
 
+    /// Whether both have equal images in the same order.
+    static boolean same(Iterator<ZnodeImage> ours, Iterator<ZnodeImage> theirs) {
+        while (ours.hasNext() && theirs.hasNext()) {
+            if (!same(ours.next(), theirs.next())) {
+                return false;
+            }
+        }
+        return ours.hasNext() == theirs.hasNext();
+    }
+
     /// Whether two images are equal, comparing their data by content.
     static boolean same(ZnodeImage a, ZnodeImage b) {
         return a.path().equals(b.path())

@@ -82,6 +82,16 @@ class TestEnsemble extends TestSettings {
             waiting.stream().filter(event -> !(event instanceof Event.Tick)).forEach(this::post);
         }
 
+        /// Like {@link #thaw}, but processes the waiting events as one batch.
+        void thawInOneBatch() {
+            List<Event> waiting = Objects.requireNonNull(backlog);
+            backlog = null;
+            Effects effects = new Effects();
+            running().step(new Event.Tick(nowNanos, nowMillis()), effects);
+            waiting.forEach(event -> running().step(event, effects));
+            execute(this, effects.drain());
+        }
+
         /// `Long.MAX_VALUE` while the server is down or frozen.
         long wakeAtNanos() {
             return replica == null || backlog != null ? Long.MAX_VALUE : replica.wakeAtNanos();

@@ -336,6 +336,10 @@ public final class RequestPipeline {
         boolean awaitsLeader = submit(client, xid, request, op, upstream);
         if (awaitsLeader || !client.queue().isEmpty()) {
             client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader, client.identities()));
+            if (!awaitsLeader && !upstream.isRemote()) {
+                // This read will need the state after its session's last write, which is usually the newest.
+                history.keepNewestState();
+            }
         } else {
             replies.replyLocally(client, xid, request);
         }

@@ -24,6 +24,10 @@ public final class Distribution {
 
     /// Merges several distributions.
     public static Distribution of(Collection<Distribution> parts) {
+        // Samplers call this every few seconds, and copies would fill the young generation of an idle server.
+        if (parts.size() <= 1) {
+            return parts.isEmpty() ? EMPTY : parts.iterator().next();
+        }
         Histogram all = new Histogram(DIGITS);
         long sum = 0;
         for (Distribution part : parts) {

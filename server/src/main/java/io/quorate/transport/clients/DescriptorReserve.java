@@ -4,6 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.unix.UnixChannel;
 import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import org.jspecify.annotations.Nullable;
 
 /// Reserves file descriptors that clients may not use: a server that cannot open its next log file has to stop.
@@ -17,6 +18,11 @@ final class DescriptorReserve {
     /// A server cannot even start with fewer descriptors, so lower numbers need no check.
     private static final int MIN_DESCRIPTORS = 64;
 
+    /// A lazy holder: the first lookup of the bean loads many classes, and each lookup searches all of the JVM's beans.
+    private static final class ThisSystem {
+        static final OperatingSystemMXBean BEAN = ManagementFactory.getOperatingSystemMXBean();
+    }
+
     private DescriptorReserve() {}
 
     /// Returns why `accepted` must be closed; null if there are enough descriptors.
@@ -25,8 +31,7 @@ final class DescriptorReserve {
     static @Nullable String shortage(SocketChannel accepted, int connections) {
         // The OS assigns the lowest free number, so the number shows how many descriptors are in use.
         int number = accepted instanceof UnixChannel unix ? unix.fd().intValue() : connections;
-        if (number < MIN_DESCRIPTORS
-                || !(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system)) {
+        if (number < MIN_DESCRIPTORS || !(ThisSystem.BEAN instanceof UnixOperatingSystemMXBean system)) {
             return null;
         }
         // Read each time, since the operator may raise the limit.

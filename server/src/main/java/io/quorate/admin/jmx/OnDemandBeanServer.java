@@ -7,17 +7,23 @@ import java.util.function.Consumer;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
+import javax.management.MBeanServerFactory;
+import org.jspecify.annotations.Nullable;
 
-/// Reports the first use of JMX, so that a server need not start JMX itself, which loads 350 classes. The start scripts
-/// name this class in `javax.management.builder.initial`; the JVM then calls it to create its MBean server.
+/// Reports the first use of JMX, so that a server need not start JMX itself, which loads 350 classes. Once this class is
+/// installed, the JVM calls it to create its MBean server.
 public final class OnDemandBeanServer extends MBeanServerBuilder {
+    /// Set by the start scripts. An application that embeds a server may have class loaders that cannot find this class.
+    private static final String ENABLED = "io.quorate.jmx.onDemand";
+
+    private static final String BUILDER = "javax.management.builder.initial";
     private static final Set<Consumer<MBeanServer>> LISTENERS = new CopyOnWriteArraySet<>();
-    private static volatile boolean created;
+    private static volatile boolean installed;
 
     @Override
     public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
+        uninstall();
         MBeanServer server = super.newMBeanServer(defaultDomain, outer, delegate);
-        created = true;
         // `getPlatformMBeanServer` is synchronized. Other callers create MBean servers of their own.
         if (Thread.holdsLock(ManagementFactory.class)) {
             LISTENERS.forEach(listener -> listener.accept(server));
@@ -25,9 +31,24 @@ public final class OnDemandBeanServer extends MBeanServerBuilder {
         return server;
     }
 
+    /// Installs this builder if it is enabled, no other builder is set, and JMX has not been used.
+    ///
     /// @param listener gets the platform MBean server when it is created, before its first user does
     static void addListener(Consumer<MBeanServer> listener) {
         LISTENERS.add(listener);
+        if (!Boolean.getBoolean(ENABLED) || System.getProperty(BUILDER) != null) {
+            return;
+        }
+        // JMX loads the builder with the context class loader. The JVM's thread for attached tools inherits it from
+        // the signal dispatcher, which has none.
+        Thread signals = systemThread("Signal Dispatcher");
+        if (signals != null) {
+            signals.setContextClassLoader(OnDemandBeanServer.class.getClassLoader());
+            if (!isNeeded()) {
+                installed = true;
+                System.setProperty(BUILDER, OnDemandBeanServer.class.getName());
+            }
+        }
     }
 
     static void removeListener(Consumer<MBeanServer> listener) {
@@ -36,13 +57,23 @@ public final class OnDemandBeanServer extends MBeanServerBuilder {
 
     /// Whether this JVM has not used JMX yet, and will report the first use.
     static boolean isPending() {
-        return !created
-                && OnDemandBeanServer.class.getName().equals(System.getProperty("javax.management.builder.initial"))
-                && !isToolAttached();
+        if (installed && isNeeded()) {
+            uninstall();
+        }
+        return installed;
     }
 
-    /// A tool may load an agent whose class loader cannot find this class, and which then could not start JMX.
-    private static boolean isToolAttached() {
+    /// An attached tool may load an agent whose class loader cannot find this class.
+    private static boolean isNeeded() {
+        return !MBeanServerFactory.findMBeanServer(null).isEmpty() || systemThread("Attach Listener") != null;
+    }
+
+    private static void uninstall() {
+        System.clearProperty(BUILDER);
+        installed = false;
+    }
+
+    private static @Nullable Thread systemThread(String name) {
         ThreadGroup system = Thread.currentThread().getThreadGroup();
         while (system.getParent() != null) {
             system = system.getParent();
@@ -50,10 +81,10 @@ public final class OnDemandBeanServer extends MBeanServerBuilder {
         Thread[] threads = new Thread[system.activeCount() + 1];
         int count = system.enumerate(threads, false);
         for (int i = 0; i < count; i++) {
-            if (threads[i].getName().equals("Attach Listener")) {
-                return true;
+            if (threads[i].getName().equals(name)) {
+                return threads[i];
             }
         }
-        return false;
+        return null;
     }
 }

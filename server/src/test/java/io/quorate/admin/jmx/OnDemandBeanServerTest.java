@@ -2,8 +2,11 @@ package io.quorate.admin.jmx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.tools.attach.AttachNotSupportedException;
+import com.sun.tools.attach.VirtualMachine;
 import io.quorate.Jdk;
 import io.quorate.admin.FixedServerStats;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -34,16 +37,36 @@ final class OnDemandBeanServerTest {
         }
     }
 
-    @Test
-    void jmxIsNotStartedUntilItsFirstUseWhichFindsTheBeans() {
-        String output = Jdk.java(
+    /// Has no periodic refresh, which might start JMX before the tool does.
+    static final class AttachedProgram {
+        private AttachedProgram() {}
+
+        public static void main(String[] arguments) throws AttachNotSupportedException, IOException {
+            OnDemandBeanServer.addListener(_ -> System.out.println("started by " + Thread.currentThread().getName()));
+            VirtualMachine self = VirtualMachine.attach(Long.toString(ProcessHandle.current().pid()));
+            self.startLocalManagementAgent();
+            self.detach();
+        }
+    }
+
+    private static String run(Class<?> program) {
+        return Jdk.java(
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
-                        "-Djavax.management.builder.initial=" + OnDemandBeanServer.class.getName(),
-                        Program.class.getName())
+                        "-Dio.quorate.jmx.onDemand=true",
+                        "-Djdk.attach.allowAttachSelf=true",
+                        program.getName())
                 .run()
                 .succeeded();
+    }
 
-        assertThat(output).contains("result 0 1 0");
+    @Test
+    void jmxIsNotStartedUntilItsFirstUseWhichFindsTheBeans() {
+        assertThat(run(Program.class)).contains("result 0 1 0");
+    }
+
+    @Test
+    void anAttachedToolStartsJmx() {
+        assertThat(run(AttachedProgram.class)).contains("started by Attach Listener");
     }
 }

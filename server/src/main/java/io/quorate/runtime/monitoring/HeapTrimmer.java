@@ -61,7 +61,7 @@ public final class HeapTrimmer {
                         trimmer.old.getUsage().getUsed())) {
                     case NOTHING -> {}
                     case COLLECT -> System.gc();
-                    case TRIM -> trimmer.trim(HEADROOM_BYTES);
+                    case TRIM -> trimmer.trim();
                 }
                 TimeUnit.SECONDS.sleep(CHECK_INTERVAL_SECONDS);
             }
@@ -78,8 +78,7 @@ public final class HeapTrimmer {
         if (used >= MIN_START_BYTES && usedBytes() - used <= MAX_IDLE_BYTES) {
             HeapTrimmer trimmer = ofThisJvm();
             if (trimmer != null && trimmer.young.getCollectionCount() == 0) {
-                // The heap gets its full size again: one that grows with the first load takes more memory.
-                trimmer.trim(Runtime.getRuntime().totalMemory());
+                trimmer.trim();
             }
         }
     }
@@ -119,9 +118,7 @@ public final class HeapTrimmer {
     /// Returns memory to the operating system without a long pause. G1 resizes the heap after each concurrent
     /// collection, according to the free ratios. The first collection shrinks the heap to about the live data.
     /// The second grows it again, which takes no physical memory until the space is used.
-    ///
-    /// @param headroomBytes about how much free heap there is afterwards
-    void trim(long headroomBytes) throws InterruptedException {
+    void trim() throws InterruptedException {
         String min = jvm.getVMOption(MIN_FREE_RATIO).getValue();
         String max = jvm.getVMOption(MAX_FREE_RATIO).getValue();
         long gigabytes = Runtime.getRuntime().totalMemory() >> 30;
@@ -129,7 +126,7 @@ public final class HeapTrimmer {
         System.gc();
         // G1 returns the memory later, in the background, and keeps it if the heap grows before that.
         TimeUnit.MILLISECONDS.sleep(RETURN_MILLIS + gigabytes * RETURN_MILLIS_PER_GIGABYTE);
-        setFreeRatios(Long.toString(100 * headroomBytes / (headroomBytes + usedBytes())), "100");
+        setFreeRatios(Long.toString(100 * HEADROOM_BYTES / (HEADROOM_BYTES + usedBytes())), "100");
         System.gc();
         setFreeRatios(min, max);
     }

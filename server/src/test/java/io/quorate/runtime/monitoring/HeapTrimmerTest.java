@@ -31,7 +31,7 @@ final class HeapTrimmerTest {
                 sum += new byte[GARBAGE_BYTES].length;
             }
             long before = residentKilobytes();
-            trimmer.trim(256L << 20);
+            trimmer.trim();
             System.out.println(sum + " " + before + " " + residentKilobytes() + " "
                     + (Runtime.getRuntime().totalMemory() >> 20));
         }

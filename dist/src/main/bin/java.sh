@@ -5,8 +5,8 @@
 #   explain_java jre|jdk    prints how to get one
 #   heap SIZE               prints the option for a heap of SIZE MB, or of a share of the memory, such as 60%
 #   jvm_options FLAGS...    sets the array JVM_OPTIONS to the common options, followed by the flags
+#   server_options FLAGS... the same for servers
 #   client_options          sets JVM_OPTIONS for short commands, including CLIENT_JVMFLAGS and JVMFLAGS
-#   server_tuning           prints the options with which servers start with less CPU time and memory
 #   add_collector NAME      adds a garbage collector to JVM_OPTIONS unless the flags have chosen one
 #   add_cache LIB NAME      adds the AOT cache of servers (quorate) or of the shell (shell) to JVM_OPTIONS, if it exists
 #   add_terminal            adds to JVM_OPTIONS which standard streams are terminals
@@ -190,15 +190,19 @@ trim_native() {
   [ "$(java_release_of "$JAVA_HOME")" -lt 22 ] || echo -XX:TrimNativeHeapInterval=10000
 }
 
-server_tuning() {
-  # Five times the defaults, so that code which runs only during the start is not compiled. The thresholds of the
-  # optimizing compiler stay as they are.
-  echo -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000
+server_options() {
+  local package tuning=(-XX:CompileCommand=quiet)
+  # A start runs the JDK's code for jars and lambdas thousands of times, and then never again. Compiling it would take a
+  # third of the start's CPU time. What requests use of the JDK reaches the higher thresholds at once.
+  for package in java jdk sun; do
+    tuning+=("-XX:CompileCommand=CompileThresholdScaling,$package/*.*,10.0")
+  done
   # Starts JMX when it is first used. Not with agents, whose class loaders may not find the class.
-  case "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
-    *-javaagent:* | *-agentlib:* | *-agentpath:* | *javax.management.builder.initial* | *" @"* | @*) ;;
-    *) echo -Dio.quorate.jmx.onDemand=true ;;
+  case " $* ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    *-javaagent:* | *-agentlib:* | *-agentpath:* | *" @"*) ;;
+    *) tuning+=(-Dio.quorate.jmx.onDemand=true) ;;
   esac
+  jvm_options "${tuning[@]}" "$@"
 }
 
 add_collector() {
@@ -231,13 +235,18 @@ add_collector() {
   esac
 }
 
-# Always in the same order: an AOT cache is valid for one class path only.
+# Always in the same order: an AOT cache is valid for one class path only. Quorate's jars come first, as they
+# have most of the classes, and the JVM searches the jars one by one for each class.
 class_path() {
-  local LC_ALL=C jar path=""
+  local LC_ALL=C jar own="" path=""
   for jar in "$1"/*.jar; do
-    # core-VERSION.jar is a former name of quorate-core-VERSION.jar.
-    [ -e "$1/quorate-${jar##*/}" ] || path=$path:$jar
+    case ${jar##*/} in
+      quorate-*) own=$own:$jar ;;
+      # core-VERSION.jar is a former name of quorate-core-VERSION.jar.
+      *) [ -e "$1/quorate-${jar##*/}" ] || path=$path:$jar ;;
+    esac
   done
+  path=$own$path
   printf '%s\n' "${path#:}"
 }
 
@@ -287,8 +296,7 @@ rehearse() {
   shell=("$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "-XX:AOTCacheOutput=$directory/shell.aot" -cp "$(class_path "$1")"
     io.quorate.shell.ShellMain)
   # Profiles would make each start compile the hot methods of the rehearsal at once, and reads slower.
-  # shellcheck disable=SC2046  # options are separated by blanks
-  jvm_options -Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining $(server_tuning)
+  server_options -Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining
   add_collector G1GC
   no_cached_code
   "$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "-XX:AOTCacheOutput=$directory/quorate.aot" -cp "$(class_path "$1")" \

@@ -36,8 +36,8 @@ jmx_is_enabled() {
 # server_command ARGUMENT...: sets the array COMMAND to the command line of a server with these arguments.
 server_command() {
   local log_file=${ZOO_LOG_FILE:-zookeeper-${USER:-$(id -un)}-server-${HOSTNAME:-$(uname -n)}.log}
-  # shellcheck disable=SC2046,SC2086  # flags are separated by blanks
-  jvm_options $(server_tuning) $SERVER_JVMFLAGS ${JVMFLAGS:-}
+  # shellcheck disable=SC2086  # flags are separated by blanks
+  server_options $SERVER_JVMFLAGS ${JVMFLAGS:-}
   # Pauses must be short: during a long one, the other servers consider this one dead.
   add_collector G1GC
   add_cache "$ZOOKEEPER_PREFIX/lib" quorate

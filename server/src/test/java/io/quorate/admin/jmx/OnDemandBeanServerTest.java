@@ -42,8 +42,10 @@ final class OnDemandBeanServerTest {
         private AttachedProgram() {}
 
         public static void main(String[] arguments) throws AttachNotSupportedException, IOException {
-            OnDemandBeanServer.addListener(_ -> System.out.println("started by " + Thread.currentThread().getName()));
-            VirtualMachine self = VirtualMachine.attach(Long.toString(ProcessHandle.current().pid()));
+            OnDemandBeanServer.addListener(_ ->
+                    System.out.println("started by " + Thread.currentThread().getName()));
+            VirtualMachine self =
+                    VirtualMachine.attach(Long.toString(ProcessHandle.current().pid()));
             self.startLocalManagementAgent();
             self.detach();
         }

@@ -72,9 +72,11 @@ record Release(Path folder) {
         List<String> jars;
         try (Stream<Path> files = Files.list(lib)) {
             jars = files.filter(file -> !Files.exists(lib.resolve("quorate-" + file.getFileName())))
+                    .sorted(Comparator.comparing((Path file) ->
+                                    !file.getFileName().toString().startsWith("quorate-"))
+                            .thenComparing(Path::toString))
                     .map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))
-                    .sorted()
                     .toList();
         }
         var words = new ArrayList<>(List.of(

@@ -59,7 +59,7 @@ final class ServerCommandLineTest {
     /// The class loader of an agent may not find the class that starts JMX on demand.
     @Test
     void jmxStartsOnDemandUnlessThereIsAnAgent() {
-        String onDemand = "-Djavax.management.builder.initial=io.quorate.admin.jmx.OnDemandBeanServer";
+        String onDemand = "-Dio.quorate.jmx.onDemand=true";
 
         assertThat(script("quorate", "server").run().succeeded()).contains(onDemand);
         for (String variable : new String[] {"JVMFLAGS", "JAVA_TOOL_OPTIONS"}) {

@@ -1,14 +1,18 @@
 package io.quorate.storage;
 
+import static io.quorate.storage.DirectBuffers.BLOCK_BYTES;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -24,17 +28,10 @@ import org.slf4j.LoggerFactory;
 /// A flush that allocates a block must also write metadata, which doubles the latency of a small flush. So while
 /// flushes are small, zeros are written ahead of them. They replace a hole, and change nothing that a reader sees.
 final class DirectOutput implements Disk.Output {
-    static final int BLOCK_BYTES = 4096;
-
     private static final Logger LOG = LoggerFactory.getLogger(DirectOutput.class);
 
     /// These overwrite blocks in place, and show direct writes to readers that use the page cache.
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
-
-    private static final int MIN_BUFFER_BYTES = 64 << 10;
-
-    /// Holds a full batch of the log. More is written in parts.
-    static final int MAX_BUFFER_BYTES = 1280 << 10;
 
     /// For larger flushes, writing each byte twice takes longer than allocating blocks.
     private static final int MAX_SMALL_FLUSH_BYTES = 32 << 10;
@@ -42,20 +39,15 @@ final class DirectOutput implements Disk.Output {
     /// The zeros are for about this many flushes.
     private static final int FLUSHES_AHEAD = 16;
 
-    private static final int MIN_AHEAD_BYTES = 64 << 10;
-    private static final int MAX_AHEAD_BYTES = 256 << 10;
-
-    private static final ByteBuffer ZEROS = alignedBuffer(MAX_AHEAD_BYTES);
-
     private final FileChannel channel;
 
     /// The same file. A channel can only extend a file by writing, and the size need not be whole blocks.
     private final RandomAccessFile file;
 
-    private final AtomicReference<@Nullable ByteBuffer> spare;
+    private final AtomicReference<@Nullable DirectBuffers> spare;
 
-    /// The content of the file from `bufferOffset` on, up to the buffer's position.
-    private ByteBuffer buffer;
+    /// Their content is that of the file from `bufferOffset` on, up to the buffer's position.
+    private DirectBuffers buffers;
 
     /// A multiple of the block size.
     private long bufferOffset;
@@ -71,19 +63,24 @@ final class DirectOutput implements Disk.Output {
     /// A moving average.
     private long flushBytes;
 
-    private DirectOutput(FileChannel channel, RandomAccessFile file, AtomicReference<@Nullable ByteBuffer> spare) {
+    private DirectOutput(
+            FileChannel channel,
+            RandomAccessFile file,
+            DirectBuffers buffers,
+            AtomicReference<@Nullable DirectBuffers> spare) {
         this.channel = channel;
         this.file = file;
+        this.buffers = buffers;
         this.spare = spare;
-        ByteBuffer reused = spare.getAndSet(null);
-        buffer = reused == null ? alignedBuffer(MIN_BUFFER_BYTES) : reused.clear();
+        buffers.content().clear();
     }
 
     /// Creates a file with one block of zeros, which proves that direct writes work.
     ///
-    /// @param spare passes the buffer from one file to the next, as only a garbage collection would free it
+    /// @param spare passes the buffers from one file to the next, as only a garbage collection would free them
     /// @return null if direct I/O is not available; the file may then exist
-    static @Nullable DirectOutput tryCreate(Path path, AtomicReference<@Nullable ByteBuffer> spare) throws IOException {
+    static @Nullable DirectOutput tryCreate(Path path, AtomicReference<@Nullable DirectBuffers> spare)
+            throws IOException {
         FileChannel channel = null;
         try {
             FileStore store = Files.getFileStore(path.toAbsolutePath().resolveSibling("."));
@@ -96,8 +93,9 @@ final class DirectOutput implements Disk.Output {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     directOption());
-            writeFully(channel, ZEROS.slice(0, BLOCK_BYTES), 0);
-            return new DirectOutput(channel, new RandomAccessFile(path.toFile(), "rw"), spare);
+            DirectBuffers buffers = Objects.requireNonNullElseGet(spare.getAndSet(null), DirectBuffers::small);
+            writeFully(channel, buffers.zeros().slice(0, BLOCK_BYTES), 0);
+            return new DirectOutput(channel, new RandomAccessFile(path.toFile(), "rw"), buffers, spare);
         } catch (IOException | UnsupportedOperationException | ReflectiveOperationException refusal) {
             LOG.debug("Writing {} without direct I/O: {}", path, refusal.toString());
             if (channel != null) {
@@ -121,23 +119,22 @@ final class DirectOutput implements Disk.Output {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
+        if (!channel.isOpen()) {
+            // The buffers may belong to the next file.
+            throw new ClosedChannelException();
+        }
+        if (length > buffers.content().remaining() && !buffers.isLarge()) {
+            buffers = buffers.enlarged();
+        }
+        ByteBuffer buffer = buffers.content();
         int done = 0;
         while (length - done > buffer.remaining()) {
             int part = buffer.remaining();
             buffer.put(bytes, offset + done, part);
             done += part;
-            makeRoom();
-        }
-        buffer.put(bytes, offset + done, length - done);
-    }
-
-    private void makeRoom() throws IOException {
-        if (buffer.capacity() < MAX_BUFFER_BYTES) {
-            buffer = alignedBuffer(Math.min(4 * buffer.capacity(), MAX_BUFFER_BYTES))
-                    .put(buffer.flip());
-        } else {
             writeBuffer();
         }
+        buffer.put(bytes, offset + done, length - done);
     }
 
     @Override
@@ -158,7 +155,7 @@ final class DirectOutput implements Disk.Output {
     @Override
     public void sync() throws IOException {
         long allocatedBefore = allocatedBytes;
-        flushBytes += (bufferOffset + buffer.position() - writtenBytes - flushBytes) / 8;
+        flushBytes += (bufferOffset + buffers.content().position() - writtenBytes - flushBytes) / 8;
         writeBuffer();
         if (allocatedBytes > allocatedBefore && flushBytes <= MAX_SMALL_FLUSH_BYTES) {
             writeZerosAhead();
@@ -168,12 +165,13 @@ final class DirectOutput implements Disk.Output {
 
     /// Writes the buffer, and keeps only its last block, if that is incomplete.
     private void writeBuffer() throws IOException {
+        ByteBuffer buffer = buffers.content();
         int used = buffer.position();
         if (bufferOffset + used == writtenBytes) {
             return;
         }
         int padded = wholeBlocks(used + BLOCK_BYTES - 1L);
-        buffer.put(used, ZEROS, 0, padded - used);
+        buffer.put(used, buffers.zeros(), 0, padded - used);
         writeFully(channel, buffer.limit(padded).position(0), bufferOffset);
         writtenBytes = bufferOffset + used;
         allocatedBytes = Math.max(allocatedBytes, bufferOffset + padded);
@@ -187,10 +185,14 @@ final class DirectOutput implements Disk.Output {
     }
 
     private void writeZerosAhead() {
-        long wanted = Math.clamp(FLUSHES_AHEAD * flushBytes, MIN_AHEAD_BYTES, MAX_AHEAD_BYTES);
+        long wanted =
+                Math.clamp(FLUSHES_AHEAD * flushBytes, DirectBuffers.MIN_ZEROS_BYTES, DirectBuffers.MAX_ZEROS_BYTES);
+        if (wanted > buffers.zeros().capacity()) {
+            buffers = buffers.enlarged();
+        }
         int length = wholeBlocks(Math.clamp(sizeBytes - allocatedBytes, 0, wanted));
         try {
-            writeFully(channel, ZEROS.slice(0, length), allocatedBytes);
+            writeFully(channel, buffers.zeros().slice(0, length), allocatedBytes);
         } catch (IOException failure) {
             // A nearly full disk may still have room for txns. If the disk has failed, their write or sync fails too.
             LOG.debug("Cannot write zeros ahead of the log: {}", failure.toString());
@@ -205,8 +207,7 @@ final class DirectOutput implements Disk.Output {
                     file) {
                 writeBuffer();
             }
-            spare.set(buffer);
-            buffer = ByteBuffer.allocate(0);
+            spare.set(buffers);
         }
     }
 
@@ -219,9 +220,5 @@ final class DirectOutput implements Disk.Output {
     /// Rounds down.
     private static int wholeBlocks(long bytes) {
         return (int) (bytes & -BLOCK_BYTES);
-    }
-
-    private static ByteBuffer alignedBuffer(int bytes) {
-        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES - 1).alignedSlice(BLOCK_BYTES);
     }
 }

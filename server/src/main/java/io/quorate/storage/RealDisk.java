@@ -34,7 +34,7 @@ public final class RealDisk implements Disk {
 
     private static final AtomicBoolean WARNED = new AtomicBoolean();
 
-    private final AtomicReference<@Nullable ByteBuffer> spareLogBuffer = new AtomicReference<>();
+    private final AtomicReference<@Nullable DirectBuffers> spareLogBuffers = new AtomicReference<>();
 
     @Override
     public boolean exists(Path path) {
@@ -90,7 +90,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public Output createLog(Path file) throws IOException {
-        Output direct = DirectOutput.tryCreate(file, spareLogBuffer);
+        Output direct = DirectOutput.tryCreate(file, spareLogBuffers);
         return direct == null ? create(file) : direct;
     }
 

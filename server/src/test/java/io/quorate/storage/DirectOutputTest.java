@@ -4,19 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DirectOutputTest {
-    private static final int BLOCK = DirectOutput.BLOCK_BYTES;
+    private static final int BLOCK = DirectBuffers.BLOCK_BYTES;
 
     private final RealDisk disk = new RealDisk();
     private final Random random = new Random(1);
@@ -47,7 +50,7 @@ final class DirectOutputTest {
     /// Each read also fills the page cache with blocks that the next write changes.
     @Test
     void afterEachSyncAReaderSeesTheContentAndThenZeros() throws IOException {
-        int full = DirectOutput.MAX_BUFFER_BYTES;
+        int full = DirectBuffers.MAX_CONTENT_BYTES;
         appendAndCompare("log", 2 * full + 300_016, 16, 200, BLOCK - 216, BLOCK, 1, 0, BLOCK - 2, 70_000, 2 * full, 9);
     }
 
@@ -60,6 +63,19 @@ final class DirectOutputTest {
     void theNextFileGetsNothingFromTheReusedBuffer() throws IOException {
         appendAndCompare("first", 100_000, 30_000, 500);
         appendAndCompare("second", 100_000, 10, 5000);
+    }
+
+    @Test
+    void theBuffersGrowForMoreZerosAndKeepTheLastBlock() throws IOException {
+        appendAndCompare("log", 600_000, 30_000, 30_000, 30_000, 30_000, 30_000, 30_000, 100);
+    }
+
+    @Test
+    void aHugePageIsAlignedAndEmpty() {
+        assumeTrue(OS.LINUX.isCurrentOs() && getClass().getModule().isNativeAccessEnabled());
+        ByteBuffer page = Objects.requireNonNull(HugePage.tryAllocate());
+        assertThat(page.alignmentOffset(0, HugePage.BYTES)).isZero();
+        assertThat(page.mismatch(ByteBuffer.allocate(HugePage.BYTES))).isEqualTo(-1);
     }
 
     private void appendAndCompare(String name, int sizeBytes, int... lengths) throws IOException {

@@ -35,6 +35,17 @@ public final class RealDisk implements Disk {
     private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     private final AtomicReference<@Nullable DirectBuffers> spareLogBuffers = new AtomicReference<>();
+    private final boolean writesDirectly;
+
+    /// Writes everything through the page cache.
+    public RealDisk() {
+        this(false);
+    }
+
+    /// @param writesDirectly whether logs are written with direct I/O, where the file system is suitable
+    public RealDisk(boolean writesDirectly) {
+        this.writesDirectly = writesDirectly;
+    }
 
     @Override
     public boolean exists(Path path) {
@@ -90,7 +101,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public Output createLog(Path file) throws IOException {
-        Output direct = DirectOutput.tryCreate(file, spareLogBuffers);
+        Output direct = writesDirectly ? DirectOutput.tryCreate(file, spareLogBuffers) : null;
         return direct == null ? create(file) : direct;
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DirectOutputTest {
     private static final int BLOCK = DirectBuffers.BLOCK_BYTES;
 
-    private final RealDisk disk = new RealDisk();
+    private final RealDisk disk = new RealDisk(true);
     private final Random random = new Random(1);
 
     @TempDir
@@ -32,6 +32,13 @@ final class DirectOutputTest {
         assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type()));
         try (Disk.Output output = disk.createLog(directory.resolve("log"))) {
             assertThat(output).isInstanceOf(DirectOutput.class);
+        }
+    }
+
+    @Test
+    void directWritesCanBeSwitchedOff() throws IOException {
+        try (Disk.Output output = new RealDisk(false).createLog(directory.resolve("log"))) {
+            assertThat(output).isNotInstanceOf(DirectOutput.class);
         }
     }
 

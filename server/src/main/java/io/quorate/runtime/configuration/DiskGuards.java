@@ -2,13 +2,15 @@ package io.quorate.runtime.configuration;
 
 import java.util.Locale;
 
-/// What a server does by itself about damaged files and a disk that fills.
+/// What a server does by itself about damaged files and a disk that fills, and how it writes its log.
 ///
 /// @param healsFromPeers whether a server that has lost data rejoins without voting
 /// @param checkBytesPerSecond how fast the files are read in the background; 0 for never
 /// @param purgesWhenLow whether superfluous files are deleted before the disk is full, even if purging is off
-public record DiskGuards(boolean healsFromPeers, int checkBytesPerSecond, boolean purgesWhenLow) {
-    public static final DiskGuards DEFAULT = new DiskGuards(true, 256 << 10, true);
+/// @param writesDirectly whether the log may be written with direct I/O
+public record DiskGuards(
+        boolean healsFromPeers, int checkBytesPerSecond, boolean purgesWhenLow, boolean writesDirectly) {
+    public static final DiskGuards DEFAULT = new DiskGuards(true, 256 << 10, true, true);
 
     static DiskGuards read(ConfigValues values) throws InvalidConfigException {
         return new DiskGuards(
@@ -17,7 +19,8 @@ public record DiskGuards(boolean healsFromPeers, int checkBytesPerSecond, boolea
                         "fileCheckBytesPerSecond",
                         DEFAULT.checkBytesPerSecond,
                         "bytes per second, such as " + DEFAULT.checkBytesPerSecond + ", or 0 for no check"),
-                flag(values, "purgeWhenDiskIsLow", DEFAULT.purgesWhenLow));
+                flag(values, "purgeWhenDiskIsLow", DEFAULT.purgesWhenLow),
+                flag(values, "directLogWrites", DEFAULT.writesDirectly));
     }
 
     /// A misspelled value must not switch a guard off.

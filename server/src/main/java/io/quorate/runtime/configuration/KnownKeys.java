@@ -22,7 +22,7 @@ final class KnownKeys {
             fastleader.maxNotificationInterval quorumCnxnTimeoutMs tcpKeepAlive
             leaderConnectDelayDuringRetryMs leader.maxTimeToWaitForEpoch forceSnapshotSync
             leader.maxConcurrentSnapSyncs leader.maxConcurrentDiffSyncs txnLogSizeLimitInKb preAllocSize commitLogCount snapshot.trust.empty datadir.autocreate
-            db.autocreate healFromPeers fileCheckBytesPerSecond purgeWhenDiskIsLow maxCnxns globalOutstandingLimit nio.sessionlessCnxnTimeout
+            db.autocreate healFromPeers fileCheckBytesPerSecond purgeWhenDiskIsLow directLogWrites maxCnxns globalOutstandingLimit nio.sessionlessCnxnTimeout
             jute.maxbuffer jute.maxbuffer.extrasize skipACL DigestAuthenticationProvider.superDigest DigestAuthenticationProvider.digestAlg
             DigestAuthenticationProvider.enabled sessionRequireClientSASLAuth enforce.auth.enabled enforce.auth.schemes
             enableEagerACLCheck ensembleAuthName audit.enable audit.reads slowRequestMillis traceEndpoint

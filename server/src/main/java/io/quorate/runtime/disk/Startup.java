@@ -43,7 +43,8 @@ public final class Startup {
                 storage.mayStartEmpty(),
                 storage.trustEmptySnapshot(),
                 storage.snapshotForm());
-        return DataDirectory.open(new RealDisk(), directories.data(), directories.log(), settings);
+        RealDisk disk = new RealDisk(storage.guards().writesDirectly());
+        return DataDirectory.open(disk, directories.data(), directories.log(), settings);
     }
 
     /// @throws StorageFailure if the files cannot be used, and this server cannot heal

@@ -10,9 +10,8 @@ import javax.management.MBeanServerDelegate;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Reports the first use of JMX, so that a server need not start JMX itself, which loads 350 classes. Once this class
-/// is
-/// installed, the JVM calls it to create its MBean server.
+/// Reports the first use of JMX, so that a server need not start JMX itself, which loads 350 classes. Once this
+/// class is installed, the JVM calls it to create its MBean server.
 public final class OnDemandBeanServer extends MBeanServerBuilder {
     /// Set by the start scripts. An application that embeds a server may have class loaders that cannot find this
     /// class.

@@ -1,5 +1,6 @@
 package io.quorate.benchmark.ensemble;
 
+import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,19 @@ public final class Installation {
         }
         copy(from.resolve("dist/src/main/conf"), to.resolve("conf"));
         copy(libraries, to.resolve("lib"));
+        if (Files.exists(to.resolve("lib/quorate.aot"))) {
+            // A server rejects a cache that was made in another directory.
+            rehearse(to.toAbsolutePath());
+        }
         return to;
+    }
+
+    /// Writes the AOT caches of an installation.
+    static void rehearse(Path home) {
+        String _ = Command.of(home.resolve("bin/quorate").toString(), "rehearse")
+                .in(home)
+                .run()
+                .succeeded();
     }
 
     /// Copies an installation, but not its AOT caches.

@@ -72,10 +72,7 @@ public final class Starter {
             return quorate;
         }
         ServerUnderTest.Quorate copy = uncachedCopy(quorate, processes);
-        String _ = Command.of(copy.home().resolve("bin/quorate").toString(), "rehearse")
-                .in(copy.home())
-                .run()
-                .succeeded();
+        Installation.rehearse(copy.home());
         return copy;
     }
 

@@ -39,6 +39,17 @@ final class InstallationTest {
     }
 
     @Test
+    void aCopiedCacheIsWrittenAgainInItsNewPlace() throws Exception {
+        file("lib", "quorate.aot");
+        Path script = Files.createDirectories(temporary.resolve("checkout/dist/src/main/bin"))
+                .resolve("quorate");
+        Files.writeString(script, "#!/bin/sh\nprintf %s \"$1\" >lib/quorate.aot\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Path home = Installation.of(temporary.resolve("checkout"), temporary.resolve("lib"), temporary.resolve("home"));
+        assertThat(home.resolve("lib/quorate.aot")).hasContent("rehearse");
+    }
+
+    @Test
     void aDistributionIsUsedUnchanged() throws Exception {
         file("distribution/bin", "quorate");
         Path home = temporary.resolve("distribution");

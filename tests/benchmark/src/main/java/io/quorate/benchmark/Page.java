@@ -49,8 +49,8 @@ final class Page {
                 %s%s
                 ## Conditions, and how to repeat it
                 %s
-                In a checkout, `./quorate bench` writes this page in about 35 minutes; `tests/benchmark/results.md` has all figures.
-                Compare figures only within a run. [What is measured, and how](benchmark.md).
+                In a checkout, `./quorate bench` writes this page and `performance-all.md` (`tests/benchmark/results.md`)
+                in about 35 minutes. Compare figures only within a run. [What is measured, and how](benchmark.md).
                 """.formatted(
                         overview.headline(),
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",

@@ -47,7 +47,7 @@ final class DirectOutput implements Disk.Output {
     private final AtomicReference<@Nullable DirectBuffers> spare;
 
     /// Their content is that of the file from `bufferOffset` on, up to the buffer's position.
-    private DirectBuffers buffers;
+    private final DirectBuffers buffers;
 
     /// A multiple of the block size.
     private long bufferOffset;
@@ -93,7 +93,7 @@ final class DirectOutput implements Disk.Output {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     directOption());
-            DirectBuffers buffers = Objects.requireNonNullElseGet(spare.getAndSet(null), DirectBuffers::small);
+            DirectBuffers buffers = Objects.requireNonNullElseGet(spare.getAndSet(null), DirectBuffers::new);
             writeFully(channel, buffers.zeros().slice(0, BLOCK_BYTES), 0);
             return new DirectOutput(channel, new RandomAccessFile(path.toFile(), "rw"), buffers, spare);
         } catch (IOException | UnsupportedOperationException | ReflectiveOperationException refusal) {
@@ -123,8 +123,8 @@ final class DirectOutput implements Disk.Output {
             // The buffers may belong to the next file.
             throw new ClosedChannelException();
         }
-        if (length > buffers.content().remaining() && !buffers.isLarge()) {
-            buffers = buffers.enlarged();
+        if (length > buffers.content().remaining()) {
+            buffers.tryEnlarge();
         }
         ByteBuffer buffer = buffers.content();
         int done = 0;
@@ -188,9 +188,10 @@ final class DirectOutput implements Disk.Output {
         long wanted =
                 Math.clamp(FLUSHES_AHEAD * flushBytes, DirectBuffers.MIN_ZEROS_BYTES, DirectBuffers.MAX_ZEROS_BYTES);
         if (wanted > buffers.zeros().capacity()) {
-            buffers = buffers.enlarged();
+            buffers.tryEnlarge();
         }
-        int length = wholeBlocks(Math.clamp(sizeBytes - allocatedBytes, 0, wanted));
+        long available = Math.min(wanted, buffers.zeros().capacity());
+        int length = wholeBlocks(Math.clamp(sizeBytes - allocatedBytes, 0, available));
         try {
             writeFully(channel, buffers.zeros().slice(0, length), allocatedBytes);
         } catch (IOException failure) {

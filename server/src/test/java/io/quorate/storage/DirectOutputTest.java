@@ -9,11 +9,16 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +27,7 @@ final class DirectOutputTest {
     private static final int BLOCK = DirectBuffers.BLOCK_BYTES;
 
     private final RealDisk disk = new RealDisk(true);
+    private final AtomicReference<@Nullable DirectBuffers> spare = new AtomicReference<>();
     private final Random random = new Random(1);
 
     @TempDir
@@ -29,7 +35,7 @@ final class DirectOutputTest {
 
     @Test
     void ext4AndXfsGetDirectWrites() throws IOException {
-        assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type()));
+        assumeTrue(hasDirectWrites());
         try (Disk.Output output = disk.createLog(directory.resolve("log"))) {
             assertThat(output).isInstanceOf(DirectOutput.class);
         }
@@ -74,7 +80,34 @@ final class DirectOutputTest {
 
     @Test
     void theBuffersGrowForMoreZerosAndKeepTheLastBlock() throws IOException {
+        DirectBuffers buffers = useBuffers(Runnable::run);
         appendAndCompare("log", 600_000, 30_000, 30_000, 30_000, 30_000, 30_000, 30_000, 100);
+        assertThat(buffers.zeros().capacity()).isEqualTo(DirectBuffers.MAX_ZEROS_BYTES);
+    }
+
+    @Test
+    void writesDoNotWaitForTheLargeBuffers() throws IOException {
+        List<Runnable> allocations = new ArrayList<>();
+        DirectBuffers buffers = useBuffers(allocations::add);
+        appendAndCompare("small", 2_000_000, 30_000, 30_000, 30_000, 30_000, 1_000_001, 100);
+        assertThat(allocations).hasSize(1);
+        assertThat(buffers.content().capacity()).isLessThan(DirectBuffers.MAX_CONTENT_BYTES);
+
+        allocations.getFirst().run();
+        int full = DirectBuffers.MAX_CONTENT_BYTES;
+        appendAndCompare("large", 2 * full + 300_000, 100, 70_000, 2 * full, 9);
+        assertThat(buffers.content().capacity()).isEqualTo(full);
+    }
+
+    private DirectBuffers useBuffers(Executor allocator) throws IOException {
+        assumeTrue(hasDirectWrites());
+        DirectBuffers buffers = new DirectBuffers(allocator);
+        spare.set(buffers);
+        return buffers;
+    }
+
+    private boolean hasDirectWrites() throws IOException {
+        return Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type());
     }
 
     @Test
@@ -89,7 +122,8 @@ final class DirectOutputTest {
         Path file = directory.resolve(name);
         byte[] expected = new byte[sizeBytes];
         int used = 0;
-        try (Disk.Output output = disk.createLog(file)) {
+        Disk.Output direct = DirectOutput.tryCreate(file, spare);
+        try (Disk.Output output = direct == null ? disk.create(file) : direct) {
             output.extendTo(sizeBytes);
             for (int length : lengths) {
                 byte[] bytes = new byte[length];

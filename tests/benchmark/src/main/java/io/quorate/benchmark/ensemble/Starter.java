@@ -76,8 +76,7 @@ public final class Starter {
         return copy;
     }
 
-    /// @param settling how long after the first reply CPU time and memory are read, so that work in the background
-    /// counts
+    /// @param settling the wait between the first reply and the measurement, so that background work counts
     public Cost start(Duration settling) throws IOException {
         var layout = new EnsembleLayout(candidate, EnsembleSpec.STANDALONE, processes);
         Server server = withOptions(layout.servers.getFirst());

@@ -12,8 +12,7 @@ import java.util.Arrays;
 /// A circular file that flushes each append. It is preallocated, so that a flush writes no metadata. Each append
 /// begins at a block.
 ///
-/// It bypasses the page cache where the file system allows that. For 500 KB, write and flush then took 92 µs of CPU
-/// time instead of 371 µs; for 4 KB, they lasted 157 µs instead of 207 µs.
+/// It bypasses the page cache where the file system allows that, as this takes less CPU time.
 public final class FlushedLog implements Log {
     private static final int FILE_BYTES = 64 * 1024 * 1024;
     private static final int MAX_WRITE_BYTES = 4 * 1024 * 1024;

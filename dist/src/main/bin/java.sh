@@ -220,7 +220,7 @@ add_collector() {
           -XX:MaxHeapFreeRatio=100
           -XX:+ExplicitGCInvokesConcurrent
           # A larger young generation costs memory and gains no throughput; with 64 MB, creates cost 10 % more.
-          -XX:MaxNewSize=96m
+          -XX:MaxNewSize=80m
           # With the default of 200, the 99.9th percentile of write latency doubles.
           -XX:MaxGCPauseMillis=20
           # The refinement thread wakes 20 times a second in an idle server, and gains nothing.

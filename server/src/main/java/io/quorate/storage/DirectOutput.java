@@ -97,7 +97,10 @@ final class DirectOutput implements Disk.Output {
             writeFully(channel, buffers.zeros().slice(0, BLOCK_BYTES), 0);
             return new DirectOutput(channel, new RandomAccessFile(path.toFile(), "rw"), buffers, spare);
         } catch (IOException | UnsupportedOperationException | ReflectiveOperationException refusal) {
-            LOG.debug("Writing {} without direct I/O: {}", path, refusal.toString());
+            LOG.info(
+                    "Writing {} through the page cache, as direct I/O was refused: {}. With directLogWrites=false it is not tried",
+                    path,
+                    refusal.toString());
             if (channel != null) {
                 channel.close();
             }

@@ -20,12 +20,13 @@ final class DefaultRun {
                 step("ensemble-set-30x10-spread", 5, 2, 15),
                 step("ensemble-create-30x10-spread", 5, 2, 10),
                 step("ensemble-set-30x20-paced", 3, 2, 2),
-                step("ensemble-set-1", 3, 1, 2),
+                // A single client takes other paths through the code, and needs seconds to make them hot.
+                step("ensemble-set-1", 3, 1, 10),
                 // Large values come last, as they leave the most data behind.
                 step("ensemble-set-10k-10x10-spread", 3, 2, 3),
                 // One server.
                 step("set-30x10", 5, 2, 8),
-                step("set-1", 3, 1, 2),
+                step("set-1", 5, 2, 8),
                 step("get-30x10", 5, 1, 6),
                 step("get-1", 3, 1, 2),
                 step("set-10k-10x10", 3, 2, 3),

@@ -1,17 +1,54 @@
 # docker build -t quorate -f Dockerfile .    beside an unpacked distribution with its own Java, in quorate/
 FROM debian:stable-slim
+
+# For the health checks and scripts that were written for other images.
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      ca-certificates curl netcat-openbsd openssl procps wget \
+ && rm -rf /var/lib/apt/lists/* /var/log/* /var/cache/apt/* /var/cache/ldconfig/* /var/cache/debconf/*-old /var/lib/dpkg/*-old
+
 COPY quorate /opt/quorate
-# Writable by the group root, too: some platforms run containers as an arbitrary user of that group.
-RUN useradd --uid 1000 --no-create-home --home-dir /data quorate \
- && install -d -o quorate -g root -m 770 /data /conf \
- && sed 's|^dataDir=.*|dataDir=/data|' /opt/quorate/conf/zoo_sample.cfg >/conf/zoo.cfg
+
+# The users, directories and paths of the official image, of Bitnami's and of Confluent's. The group root may write,
+# too: some platforms run containers as an arbitrary user of that group.
+RUN set -e; scripts=/opt/quorate/packaging/container; \
+    for name in quorate zookeeper appuser; do \
+      echo "$name:x:1000:1000::/data:/bin/sh" >>/etc/passwd; \
+      echo "$name:x:1000:" >>/etc/group; \
+    done; \
+    echo "bitnami:x:1001:0::/bitnami/zookeeper:/bin/sh" >>/etc/passwd; \
+    mkdir -p /opt/bitnami/scripts/zookeeper /opt/bitnami/zookeeper /etc/confluent/docker; \
+    install -d -o 1000 -g 0 -m 770 /data /datalog /logs; \
+    install -d -o 1000 -g 0 -m 775 /conf /etc/kafka /var/lib/zookeeper /var/lib/zookeeper/data /var/lib/zookeeper/log; \
+    install -d -o 1001 -g 0 -m 775 /bitnami /bitnami/zookeeper /bitnami/zookeeper/data \
+      /opt/bitnami/zookeeper/conf /opt/bitnami/zookeeper/logs; \
+    for path in /docker-entrypoint.sh /entrypoint.sh /run.sh /opt/bitnami/scripts/zookeeper/entrypoint.sh \
+      /opt/bitnami/scripts/zookeeper/setup.sh /opt/bitnami/scripts/zookeeper/run.sh /etc/confluent/docker/run \
+      /etc/confluent/docker/configure /etc/confluent/docker/ensure /etc/confluent/docker/launch; do \
+      ln -s $scripts/start $path; \
+    done; \
+    ln -s $scripts/bitnami-healthcheck /opt/bitnami/scripts/zookeeper/healthcheck.sh; \
+    ln -s /opt/quorate/bin /opt/bitnami/zookeeper/bin; \
+    ln -s $scripts/cub /usr/local/bin/cub; \
+    ln -s $scripts/zookeeper-shell /usr/bin/zookeeper-shell; \
+    echo ". $scripts/find-config.sh" >/conf/zookeeper-env.sh; \
+    chown 1000 /conf/zookeeper-env.sh
+
 # The rest of the memory is for buffers, threads and code.
-ENV ZOOCFGDIR=/conf ZOO_LOG_DIR=/data/logs ZK_SERVER_HEAP=60% JMXDISABLE=true
-VOLUME /data /conf
-WORKDIR /data
-# Numeric, so that runAsNonRoot can be verified.
-USER 1000
-EXPOSE 2181 2888 3888 8080 7000
-HEALTHCHECK --start-period=30s CMD ["/opt/quorate/bin/zkServer.sh", "status"]
+ENV ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_LOG_DIR=/data/logs ZK_SERVER_HEAP=60% JMXDISABLE=by-default \
+    JAVA_HOME=/opt/quorate/runtime PATH=/opt/quorate/bin:/opt/quorate/runtime/bin:$PATH
+
+# The AOT caches fit only these paths, and jars with these times. They differ between two builds, so they come last.
+RUN quorate rehearse && chmod a+r /opt/quorate/lib/*.aot && rm -rf /tmp/*
+
+# Not the directories of the other two images: a volume there would hide one that is mounted at /var/lib/zookeeper.
+VOLUME /data /datalog /conf /logs
+WORKDIR /opt/quorate
+# As root, the entry point gives the volumes to the server's user and becomes that user.
+ARG START_AS=0
+USER $START_AS
+# The other ports are open only in an ensemble, or if the configuration asks for them.
+EXPOSE 2181
+HEALTHCHECK --start-period=30s CMD ["/opt/quorate/packaging/container/healthcheck"]
 # TERM reaches the server itself.
-ENTRYPOINT ["/opt/quorate/bin/zkServer.sh", "start-foreground"]
+ENTRYPOINT ["/opt/quorate/packaging/container/start"]

@@ -1,0 +1,26 @@
+package io.quorate.container;
+
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.util.Map;
+
+/// The variables, paths and user of one image, applied to a container.
+sealed interface Dialect permits OwnDialect, OfficialDialect, BitnamiDialect, ConfluentDialect {
+    /// As the scripts name it.
+    String name();
+
+    /// Whether the variable has a meaning in this dialect.
+    boolean knows(String variable);
+
+    Variables variables();
+
+    Layout layout() throws CommandException;
+
+    /// The keys of `zoo.cfg`. `dataDir` and `dataLogDir` are among them only if the user passes them as keys.
+    Map<String, String> keys() throws CommandException;
+
+    /// Writes `myid` and other files that the server needs, and sets its options.
+    ///
+    /// @param data the value of `dataDir` in the configuration
+    void prepare(String data, Launch launch) throws CommandException, IOException;
+}

@@ -1,0 +1,114 @@
+package io.quorate.container;
+
+import static io.quorate.container.Table.copy;
+
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+
+/// The official image `zookeeper`.
+record OfficialDialect(Container container) implements Dialect {
+    static final String DATA = "/data";
+    static final String LOGS = "/datalog";
+    static final String CONFIG_DIRECTORY = "/conf";
+
+    /// The value of `ZOO_LOG_DIR` in the Dockerfile.
+    static final String IMAGE_LOG_DIR = "/data/logs";
+
+    private static final int USER = 1000;
+
+    private static final Table TABLE = Table.of(
+            copy("ZOO_TICK_TIME", "tickTime", "2000"),
+            copy("ZOO_INIT_LIMIT", "initLimit", "5"),
+            copy("ZOO_SYNC_LIMIT", "syncLimit", "2"),
+            copy("ZOO_AUTOPURGE_SNAPRETAINCOUNT", "autopurge.snapRetainCount", "3"),
+            copy("ZOO_AUTOPURGE_PURGEINTERVAL", "autopurge.purgeInterval", "0"),
+            copy("ZOO_MAX_CLIENT_CNXNS", "maxClientCnxns", "60"),
+            copy("ZOO_STANDALONE_ENABLED", "standaloneEnabled", "true"),
+            copy("ZOO_ADMINSERVER_ENABLED", "admin.enableServer", "true"),
+            copy("ZOO_4LW_COMMANDS_WHITELIST", "4lw.commands.whitelist"));
+
+    static final Set<String> VARIABLES =
+            TABLE.variablesAnd("ZOO_MY_ID", "ZOO_SERVERS", "ZOO_PORT", "ZOO_CFG_EXTRA", "ZOO_DATA_LOG_DIR");
+
+    @Override
+    public String name() {
+        return "official";
+    }
+
+    @Override
+    public boolean knows(String variable) {
+        return VARIABLES.contains(variable);
+    }
+
+    @Override
+    public Variables variables() {
+        return container.variables();
+    }
+
+    @Override
+    public Layout layout() {
+        Variables variables = variables();
+        String messages = variables.direct("ZOO_LOG_DIR", IMAGE_LOG_DIR);
+        return new Layout(
+                config(),
+                variables.direct("ZOO_DATA_DIR", DATA),
+                variables.direct("ZOO_DATA_LOG_DIR", LOGS),
+                !variables.direct("ZOO_DATA_LOG_DIR").isEmpty(),
+                messages.equals(IMAGE_LOG_DIR) ? "/logs" : messages,
+                USER,
+                USER);
+    }
+
+    /// The image sets both variables for the directory, and users change either.
+    private String config() {
+        String name = variables().direct("ZOOCFG", "zoo.cfg");
+        String directory = variables().direct("ZOOCFGDIR", CONFIG_DIRECTORY);
+        if (directory.equals(CONFIG_DIRECTORY) && !container.exists(directory + "/" + name)) {
+            directory = variables().direct("ZOO_CONF_DIR", CONFIG_DIRECTORY);
+        }
+        return Path.of(directory, name).toString();
+    }
+
+    @Override
+    public Map<String, String> keys() throws CommandException {
+        Map<String, String> keys = TABLE.translate(variables());
+        String servers = variables().get("ZOO_SERVERS");
+        if (!servers.isEmpty()) {
+            addLines("ZOO_SERVERS", keys);
+        } else if (variables().get("ZOO_STANDALONE_ENABLED").equalsIgnoreCase("false")) {
+            keys.put("server.1", "localhost:2888:3888;2181");
+        } else {
+            keys.put("clientPort", "2181");
+        }
+        addLines("ZOO_CFG_EXTRA", keys);
+        // The images of ZooKeeper 3.4 have the client port in a variable of its own.
+        if (!servers.isEmpty()
+                && !servers.contains(";")
+                && !keys.containsKey("clientPort")
+                && !keys.containsKey("secureClientPort")) {
+            keys.put("clientPort", variables().get("ZOO_PORT", "2181"));
+        }
+        return keys;
+    }
+
+    private void addLines(String variable, Map<String, String> keys) throws CommandException {
+        for (String line : variables().list(variable, "\\s+")) {
+            String[] parts = line.split("[=:]", 2);
+            if (parts.length == 2) {
+                keys.put(parts[0], parts[1]);
+            } else {
+                container.warn(variable + " has a word without '=', which is ignored: blanks separate the entries.");
+            }
+        }
+    }
+
+    @Override
+    public void prepare(String data, Launch launch) throws CommandException, IOException {
+        new IdFile(container, data).writeIfAbsent(this, "ZOO_MY_ID");
+        launch.openHttpPort();
+        launch.allowJmx(variables());
+    }
+}

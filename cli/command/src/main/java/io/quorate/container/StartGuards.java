@@ -1,0 +1,139 @@
+package io.quorate.container;
+
+import io.quorate.command.CommandException;
+import io.quorate.storage.directory.HistoryEnd;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Refuses a start that a server would accept, but that would lose data or split an ensemble.
+///
+/// @param keys the entries of the file `config`
+record StartGuards(Container container, Dialect dialect, String config, Map<String, String> keys) {
+    /// The ports of a server, in the list of any dialect. A bar is followed by a further address of the same server.
+    private static final Pattern MEMBER = Pattern.compile(":[0-9]+:[0-9]++(?!\\|)");
+
+    private static final String IPV6_ADDRESS = "\\[[^\\]]*\\]";
+
+    String data() {
+        return keys.getOrDefault("dataDir", "");
+    }
+
+    private String logs() {
+        String logs = keys.getOrDefault("dataLogDir", "");
+        return logs.isEmpty() ? data() : logs;
+    }
+
+    void check() throws CommandException, IOException {
+        if (data().isEmpty()) {
+            throw new CommandException("dataDir is not set in " + config + ".");
+        }
+        checkNotAlone();
+        checkAccess(data());
+        checkAccess(logs());
+        if (!container.hasHistory(data()) && !container.hasLogs(logs())) {
+            checkNoDataElsewhere();
+        } else if (!container.hasLogs(logs()) && !container.hasLogs(data())) {
+            checkNoLogsAreMissing();
+        }
+    }
+
+    /// The file with which an operator confirms, also to the server, that txns are missing.
+    static boolean isInitialized(Container container, String data) {
+        return container.exists(data + "/initialize");
+    }
+
+    private boolean isEnsemble() {
+        return keys.containsKey("dynamicConfigFile")
+                || keys.keySet().stream().filter(key -> key.matches("server\\.[0-9]+")).count() > 1;
+    }
+
+    private void checkNotAlone() throws CommandException {
+        if (isEnsemble()) {
+            return;
+        }
+        for (String variable : List.of("ZOO_SERVERS", "ZOOKEEPER_SERVERS")) {
+            String list = dialect.variables().get(variable).replaceAll(IPV6_ADDRESS, "host");
+            long members = MEMBER.matcher(list).results().count();
+            if (members > 1) {
+                throw new CommandException(variable + " lists " + members + " servers, but with " + config
+                        + " this one would run alone: " + howToListServers() + ", or unset the variable.");
+            }
+        }
+    }
+
+    private String howToListServers() {
+        return switch (dialect) {
+            case OwnDialect own -> "list the servers in that file";
+            case OfficialDialect official ->
+                "remove that file if you have mounted it, write ZOO_SERVERS as"
+                        + " 'server.1=HOST:2888:3888;2181 server.2=...'";
+            case BitnamiDialect bitnami ->
+                "remove that file if you have mounted it, write ZOO_SERVERS as 'HOST:2888:3888,HOST:...'";
+            case ConfluentDialect confluent -> "write ZOOKEEPER_SERVERS as 'HOST:2888:3888;HOST:...'";
+        };
+    }
+
+    /// Files that this user cannot list would pass the other checks.
+    private void checkAccess(String directory) throws CommandException, IOException {
+        Path existing = Path.of(Container.versioned(directory)).toAbsolutePath();
+        while (!container.exists(existing.toString()) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        Path file = container.file(existing.toString());
+        if (!Files.isWritable(file) || !Files.isReadable(file)) {
+            throw new CommandException("The server's user cannot write to " + existing + ", which belongs to user "
+                    + Files.getAttribute(file, "unix:uid") + ": mount a writable volume at " + directory
+                    + ", and run the container as its owner.");
+        }
+    }
+
+    private void checkNoDataElsewhere() throws CommandException {
+        for (String place : places()) {
+            if (container.hasHistory(place)) {
+                throw new CommandException("There are data in " + Container.versioned(place)
+                        + ", but this server would start empty in " + data() + ": mount them there, or remove them.");
+            }
+        }
+    }
+
+    private void checkNoLogsAreMissing() throws CommandException, IOException {
+        for (String place : places()) {
+            if (container.hasLogs(place) && !container.hasSnapshots(place)) {
+                throw new CommandException("The txn logs for the snapshots in " + data() + " are in " + place
+                        + ", but the server would look in " + logs() + ": set dataLogDir=" + place + " in " + config
+                        + ", or mount them at " + logs() + ".");
+            }
+        }
+        // A member that has this file notices the loss itself, and heals.
+        boolean heals = isEnsemble() && container.exists(Container.versioned(data()) + "/" + HistoryEnd.NAME);
+        // Every server creates that directory at its start, also if it never writes a txn.
+        if (!container.exists(Container.versioned(logs()))
+                && !container.isSame(data(), logs())
+                && !heals
+                && !isInitialized(container, data())) {
+            throw new CommandException(data() + " has snapshots, but their txn logs are missing in " + logs()
+                    + ": mount the logs there or, to lose the writes after the last snapshot, create the file "
+                    + data() + "/initialize.");
+        }
+    }
+
+    /// Where the images keep data, and where those appear if a volume is mounted one level off.
+    private List<String> places() {
+        return List.of(
+                OfficialDialect.DATA,
+                OfficialDialect.LOGS,
+                BitnamiDialect.DATA,
+                ConfluentDialect.DATA,
+                ConfluentDialect.LOGS,
+                container.variables().direct("ZOO_DATA_DIR", OfficialDialect.DATA),
+                container.variables().direct("ZOO_DATA_LOG_DIR", OfficialDialect.LOGS),
+                "/bitnami/zookeeper",
+                "/var/lib/zookeeper",
+                data() + "/data",
+                data() + "/zookeeper/data");
+    }
+}

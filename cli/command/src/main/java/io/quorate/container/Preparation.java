@@ -61,6 +61,8 @@ record Preparation(Container container, Dialect dialect, @Nullable String argume
         // The dialect decides what a differing `myid` means.
         launch.export("ZOO_MY_ID", "");
         launch.addOptions("-Dquorate.dialect=" + dialect.name());
+        // Users of these images publish the HTTP port, and do not expect it to show their znodes.
+        launch.addOptions("-Dio.quorate.console=false");
         // The user's options were written for Java 8 to 17.
         launch.addOptions("-XX:+IgnoreUnrecognizedVMOptions");
         // Limits the default heap on a large machine to the 32 GB that the AOT cache is made for.

@@ -55,6 +55,7 @@ final class TranslationTest {
                 .doesNotContainKey("clientPort");
         assertThat(container.file("/data/myid")).hasContent("2");
         assertThat(container.exports().get("SERVER_JVMFLAGS"))
+                .contains("-Dio.quorate.console=false")
                 .endsWith("-Dzookeeper.admin.serverAddress=0.0.0.0 -Da=b -Dc=d");
     }
 

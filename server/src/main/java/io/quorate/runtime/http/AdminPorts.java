@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class AdminPorts {
     private static final Logger LOG = LoggerFactory.getLogger(AdminPorts.class);
 
+    /// `false` leaves out the console. The container image sets it where it opens the port to other machines.
+    private static final String CONSOLE_PROPERTY = "io.quorate.console";
+
     private final ShutdownSequence shutdown;
 
     private AdminPorts(ShutdownSequence shutdown) {
@@ -46,7 +49,9 @@ public final class AdminPorts {
         }
         QuantileWindow window = ports.startWindow(stats);
         if (admin.enabled()) {
+            boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
+                    .filter(found -> hasConsole)
                     .map(found -> found.get().open(stats, recentEvents, stats::clientAddress, config))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));

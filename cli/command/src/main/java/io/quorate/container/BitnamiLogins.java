@@ -25,7 +25,9 @@ record BitnamiLogins(Container container, Variables variables) {
     /// Whether the server gets its users from the variables, and not from a file that the user provides.
     boolean areUsed() throws CommandException, IOException {
         Path file = container.file(FILE);
-        return !namesOwnFile() && (!Files.exists(file) || Files.readString(file, StandardCharsets.ISO_8859_1).startsWith(HEADER));
+        return !namesOwnFile()
+                && (!Files.exists(file)
+                        || Files.readString(file, StandardCharsets.ISO_8859_1).startsWith(HEADER));
     }
 
     private boolean namesOwnFile() throws CommandException {

@@ -49,7 +49,9 @@ public final class ContainerMain {
         }
         var dialects = new Dialects(container);
         String config = arguments.size() > 2 ? arguments.get(2) : null;
-        if (config != null && container.isSame(config, new OfficialDialect(container).layout().config())) {
+        if (config != null
+                && container.isSame(
+                        config, new OfficialDialect(container).layout().config())) {
             config = null;
         }
         Dialect dialect =

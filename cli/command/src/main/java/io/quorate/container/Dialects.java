@@ -47,7 +47,9 @@ final class Dialects {
                 new Sign(bitnami, new ConfigFile(container, BitnamiDialect.CONFIG).isProvided()),
                 new Sign(official, !layout.data().equals(OfficialDialect.DATA) && container.hasHistory(layout.data())),
                 new Sign(bitnami, container.hasHistory(BitnamiDialect.DATA)),
-                new Sign(confluent, container.hasHistory(ConfluentDialect.DATA) || container.hasLogs(ConfluentDialect.LOGS)),
+                new Sign(
+                        confluent,
+                        container.hasHistory(ConfluentDialect.DATA) || container.hasLogs(ConfluentDialect.LOGS)),
                 new Sign(official, container.hasHistory(layout.data()) || container.hasLogs(layout.logs())),
                 new Sign(official, servers.contains("server.") && servers.contains("=")),
                 new Sign(bitnami, !servers.isEmpty()),

@@ -30,7 +30,8 @@ record IdFile(Container container, String data) {
         if (exists()) {
             String given = dialect.variables().get(variable).strip();
             if (!given.isEmpty() && !given.equals(read())) {
-                container.warn(variable + " is " + given + ", but " + data + "/myid has " + read() + ", which is used.");
+                container.warn(
+                        variable + " is " + given + ", but " + data + "/myid has " + read() + ", which is used.");
             }
             return;
         }

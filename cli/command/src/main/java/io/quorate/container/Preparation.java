@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Writes the files of a server, and checks that it may start.
 ///
 /// @param argument the configuration that the container's arguments name
-record Preparation(Container container, Dialect dialect, @Nullable String argument) {
+record Preparation(
+        Container container, Dialect dialect, @Nullable String argument) {
     /// Returns the variables to set for `zkServer.sh`.
     Map<String, String> run() throws CommandException, IOException {
         Layout layout = dialect.layout();

@@ -48,7 +48,10 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
 
     private boolean isEnsemble() {
         return keys.containsKey("dynamicConfigFile")
-                || keys.keySet().stream().filter(key -> key.matches("server\\.[0-9]+")).count() > 1;
+                || keys.keySet().stream()
+                                .filter(key -> key.matches("server\\.[0-9]+"))
+                                .count()
+                        > 1;
     }
 
     private void checkNotAlone() throws CommandException {

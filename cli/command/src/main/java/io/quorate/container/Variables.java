@@ -56,8 +56,8 @@ final class Variables {
             return Files.readString(files.file(file)).replaceFirst("[\r\n]+\\z", "");
         } catch (IOException e) {
             if (direct(name).isEmpty()) {
-                throw new CommandException(
-                        name + FILE_SUFFIX + " names " + file + ", which cannot be read: mount it, or set " + name + ".");
+                throw new CommandException(name + FILE_SUFFIX + " names " + file
+                        + ", which cannot be read: mount it, or set " + name + ".");
             }
             files.warn(file + " cannot be read, so " + name + " is used.");
             return direct(name);

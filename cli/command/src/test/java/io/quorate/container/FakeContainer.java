@@ -108,11 +108,13 @@ final class FakeContainer {
     /// Prepares a start, and returns the entries of the configuration.
     Map<String, String> start(String dialect, String... config) throws Exception {
         exports.clear();
-        for (String line : config.length == 0 ? succeeds("prepare", dialect) : succeeds("prepare", dialect, config[0])) {
+        for (String line :
+                config.length == 0 ? succeeds("prepare", dialect) : succeeds("prepare", dialect, config[0])) {
             String[] parts = line.split("=", 2);
             exports.put(parts[0], parts[1]);
         }
-        return ConfigText.read(file(exports.get("QUORATE_CONFIG"))).entries();
+        return ConfigText.read(file(exports.getOrDefault("QUORATE_CONFIG", "/none")))
+                .entries();
     }
 
     /// The same, as the server with this id reads it.

@@ -41,6 +41,7 @@ ENV ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_LOG_DIR=/data/logs
 # The AOT caches fit only these paths, and jars with these times. They differ between two builds, so they come last.
 RUN quorate rehearse && chmod a+r /opt/quorate/lib/*.aot && rm -rf /tmp/*
 
+ENV QUORATE_LEAVE_ROOT=/opt/quorate/packaging/container/as-server-user
 # Not the directories of the other two images: a volume there would hide one that is mounted at /var/lib/zookeeper.
 VOLUME /data /datalog /conf /logs
 WORKDIR /opt/quorate

@@ -38,6 +38,8 @@ RUN set -e; scripts=/opt/quorate/packaging/container; \
 ENV ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_LOG_DIR=/data/logs ZK_SERVER_HEAP=60% JMXDISABLE=by-default \
     JAVA_HOME=/opt/quorate/runtime PATH=/opt/quorate/bin:/opt/quorate/runtime/bin:$PATH
 
+# Before a RUN, or Buildah takes USER from its cache when this changes.
+ARG START_AS=0
 # The AOT caches fit only these paths, and jars with these times. They differ between two builds, so they come last.
 RUN quorate rehearse && chmod a+r /opt/quorate/lib/*.aot && rm -rf /tmp/*
 
@@ -46,7 +48,6 @@ ENV QUORATE_LEAVE_ROOT=/opt/quorate/packaging/container/as-server-user
 VOLUME /data /datalog /conf /logs
 WORKDIR /opt/quorate
 # As root, the entry point gives the volumes to the server's user and becomes that user.
-ARG START_AS=0
 USER $START_AS
 # The other ports are open only in an ensemble, or if the configuration asks for them.
 EXPOSE 2181

@@ -7,6 +7,7 @@ import io.quorate.runtime.configuration.ConfigWarningKind;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,7 +79,7 @@ public record ConfiguredServer(
         return new ConfiguredServer(
                 file,
                 entries,
-                ServerEntry.in(withDynamic(entries)),
+                ServerEntry.in(withDynamic(memberEntries(file, entries))),
                 read == null ? null : read.config(),
                 read == null ? Map.of() : read.checked().warnings(),
                 configError,
@@ -86,6 +87,29 @@ public record ConfiguredServer(
                 ownData,
                 ownLog == null ? ownData : ownLog,
                 flags);
+    }
+
+    /// The file with the members, or with the name of their file: the counterpart of `file` in `reconfigDirectory` if
+    /// there is one. The result of an earlier reconfiguration counts even if `reconfigEnabled` is off by now.
+    public static Path withMembers(Path file, Map<String, String> entries) {
+        Path rewritten = rewritten(file, entries);
+        return Files.isRegularFile(rewritten) ? rewritten : file;
+    }
+
+    /// The file that reconfigurations rewrite. It need not exist yet.
+    public static Path rewritten(Path file, Map<String, String> entries) {
+        Path directory = path(entries.get("reconfigDirectory"));
+        return directory == null ? file : directory.resolve(String.valueOf(file.getFileName()));
+    }
+
+    private static Map<String, String> memberEntries(Path file, Map<String, String> entries) {
+        Path members = withMembers(file, entries);
+        try {
+            return members.equals(file) ? entries : ConfigText.read(members).entries();
+        } catch (InvalidConfigException ignored) {
+            // The parsed configuration has the same error.
+            return entries;
+        }
     }
 
     /// Adds the lines of the dynamic configuration file, if there is one.

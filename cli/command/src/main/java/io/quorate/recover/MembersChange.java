@@ -42,7 +42,9 @@ record MembersChange(
         if (own == null || membership.standalone() || (!shrinks && membership.rewritten() == null)) {
             return new MembersChange(membership, null, false, false, epoch);
         }
-        Path file = membership.rewritten() != null ? membership.rewritten() : withMembers(server, own);
+        Path file = membership.rewritten() != null
+                ? membership.rewritten()
+                : ConfiguredServer.withMembers(own, server.entries());
         boolean dynamic = membership.rewritten() != null || namesDynamicFile(file);
         // A server replaces a link to its zoo.cfg in a reconfiguration; a static file stays behind its link.
         file = dynamic ? file.toAbsolutePath() : file.toRealPath();
@@ -51,13 +53,6 @@ record MembersChange(
                     + (membership.rewritten() == null ? ", or add --keep-members and start replacements." : "."));
         }
         return new MembersChange(membership, file, dynamic, shrinks, epoch);
-    }
-
-    /// The result of an earlier reconfiguration counts even if `reconfigEnabled` is off by now.
-    private static Path withMembers(ConfiguredServer server, Path own) {
-        String directory = server.entries().getOrDefault("reconfigDirectory", "");
-        Path rewritten = Path.of(directory).resolve(String.valueOf(own.getFileName()));
-        return !directory.isEmpty() && Files.isRegularFile(rewritten) ? rewritten : own;
     }
 
     private static boolean namesDynamicFile(Path file) throws CommandException {

@@ -117,6 +117,21 @@ final class ConfigurationFindingsTest {
     }
 
     @Test
+    void theFilesOfAReconfigurationAreReadInReconfigDirectory() throws Exception {
+        Path written = Files.createDirectory(temporary.resolve("written"));
+        String settings = "reconfigEnabled=true\nreconfigDirectory=" + written + "\n";
+        assertThat(found(settings)).isEmpty();
+
+        Path dynamic = written.resolve("zoo.cfg.dynamic.100000002");
+        Files.writeString(dynamic, THREE + "server.4=zk4:2888:3888\n");
+        Files.writeString(written.resolve("zoo.cfg"), "dynamicConfigFile=" + dynamic + "\n");
+        Files.writeString(written.resolve("zoo.cfg.dynamic.next"), THREE);
+        assertThat(found(settings))
+                .anySatisfy(line -> assertThat(line).contains("The list names 4 voters"))
+                .anySatisfy(line -> assertThat(line).contains("A change of the ensemble was proposed"));
+    }
+
+    @Test
     void timesThatAreTooShortAreWarnings() throws Exception {
         assertThat(run(write("a", USUAL.replace("2000", "100") + THREE, "1")))
                 .hasSize(3)

@@ -198,10 +198,11 @@ public final class ConfigurationCheck {
 
     /// Servers write these files during a reconfiguration.
     private void membership() {
-        Path file = configured.file();
-        if (file == null || !configured.setting("reconfigEnabled", "false").equalsIgnoreCase("true")) {
+        Path own = configured.file();
+        if (own == null || !configured.setting("reconfigEnabled", "false").equalsIgnoreCase("true")) {
             return;
         }
+        Path file = ConfiguredServer.rewritten(own, configured.entries());
         Path next = file.resolveSibling(file.getFileName() + ".dynamic.next");
         if (Files.exists(next)) {
             findings.note(
@@ -211,7 +212,7 @@ public final class ConfigurationCheck {
         }
         Path data = configured.data();
         Path directory = file.toAbsolutePath().getParent();
-        if (data == null || directory == null || !Files.isDirectory(data)) {
+        if (data == null || directory == null || !Files.isDirectory(data) || !Files.isDirectory(directory)) {
             return;
         }
         String server = FileOwners.owner(data);
@@ -220,7 +221,7 @@ public final class ConfigurationCheck {
                     directory,
                     "reconfigEnabled=true has servers write their configuration here, and the directory belongs to "
                             + FileOwners.owner(directory) + ", the data to " + server + ".",
-                    "Give the directory to " + server + ", or keep zoo.cfg in one that belongs to it.");
+                    "Give the directory to " + server + ", or name one that belongs to it in reconfigDirectory.");
         }
     }
 }

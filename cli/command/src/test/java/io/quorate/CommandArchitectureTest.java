@@ -24,9 +24,11 @@ final class CommandArchitectureTest {
     private static final String[] TOOLS = {
         "io.quorate.backup..",
         "io.quorate.command..",
+        "io.quorate.container..",
         "io.quorate.doctor..",
         "io.quorate.ensemble..",
         "io.quorate.history..",
+        "io.quorate.init..",
         "io.quorate.installation..",
         "io.quorate.launch..",
         "io.quorate.lock..",

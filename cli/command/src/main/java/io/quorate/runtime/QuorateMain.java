@@ -5,6 +5,7 @@ import io.quorate.backup.RestoreCommand;
 import io.quorate.doctor.DoctorCommand;
 import io.quorate.ensemble.LeaderCommand;
 import io.quorate.history.HistoryCommand;
+import io.quorate.init.InitCommand;
 import io.quorate.launch.RehearseCommand;
 import io.quorate.launch.StatusCommand;
 import io.quorate.launch.UpCommand;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Spec;
 public final class QuorateMain implements Callable<Integer> {
     private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
+            InitCommand.class,
             StatusCommand.class,
             LeaderCommand.class,
             TopCommand.class,

@@ -1,0 +1,174 @@
+package io.quorate.init;
+
+import static io.quorate.runtime.configuration.ConfigText.escaped;
+
+import io.quorate.command.ClientConfiguration;
+import io.quorate.init.Settings.Port;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The text of the configuration files of servers, commands and clients.
+final class ConfigTexts {
+    static final String SERVER_KEYS = "server.pem";
+    static final String CLIENT_KEYS = "client.pem";
+    static final String CLIENT_CONFIGURATION = "client.properties";
+
+    /// The certificate of the authority that signs for servers and the operator.
+    static final String AUTHORITY = "authority.pem";
+
+    /// The certificates of both authorities.
+    static final String CLIENT_AUTHORITIES = "client-authorities.pem";
+
+    private ConfigTexts() {}
+
+    /// @param voters without `self` if it joins a running ensemble
+    static String zooCfg(Settings settings, Host self, List<Host> voters) {
+        return """
+                # Server %d, on %s. The manual explains each key in keys.md.
+
+                tickTime=2000
+                initLimit=10
+                syncLimit=5
+
+                # With a second disk, also set dataLogDir.
+                dataDir=%s
+                autopurge.purgeInterval=1
+                # Enable this once the ensemble runs: servers that have lost their disks then never begin a new history.
+                #db.autocreate=false
+
+                # The members at the first start. Change them with reconfig, which writes to reconfigDirectory.
+                %s
+                reconfigEnabled=true
+                reconfigDirectory=%3$s
+                standaloneEnabled=false
+                %s
+                # The super user's password is in the operator's client.properties.
+                DigestAuthenticationProvider.superDigest=%s
+
+                # Metrics for Prometheus, the console, and the words that quorate doctor sends.
+                metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+                metricsProvider.httpPort=%d
+                admin.serverPort=%d
+                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro
+                %s""".formatted(
+                        self.id(),
+                        self.name(),
+                        escaped(settings.dataDirectory(self)),
+                        members(settings, self, voters),
+                        addresses(self),
+                        settings.superDigest(),
+                        settings.port(Port.METRICS),
+                        settings.port(Port.ADMIN),
+                        settings.secure() ? serverTls(settings.configDirectory(self)) : "");
+    }
+
+    private static String members(Settings settings, Host self, List<Host> voters) {
+        String lines =
+                voters.stream().map(host -> settings.serverLine(host, true)).collect(Collectors.joining("\n"));
+        // As voters in their own lists, new servers could form a quorum among themselves.
+        return voters.contains(self) ? lines : lines + "\n" + settings.serverLine(self, false);
+    }
+
+    private static String addresses(Host self) {
+        return self.isLoopback() ? """
+
+                # The servers share a machine, so each listens at its own address only.
+                admin.serverAddress=%s
+                metricsProvider.httpHost=%1$s
+                """.formatted(self.name()) : """
+
+                # A host may resolve its own name to a loopback address, as Debian does, or be behind NAT.
+                quorumListenOnAllIPs=true
+                """;
+    }
+
+    private static String serverTls(String directory) {
+        return """
+
+                # Clients need a certificate, the console needs dataDir/admin.token, and the super user owns the root.
+                hardened=true
+                ssl.keyStore.location=%1$s/%2$s
+                ssl.trustStore.location=%1$s/%3$s
+
+                # The certificates of applications are not accepted between servers.
+                sslQuorum=true
+                ssl.quorum.keyStore.location=%1$s/%2$s
+                ssl.quorum.trustStore.location=%1$s/%4$s
+                """.formatted(escaped(directory), SERVER_KEYS, CLIENT_AUTHORITIES, AUTHORITY);
+    }
+
+    /// `zookeeper-env.sh`
+    static String environment(Settings settings, Host self) {
+        String heap = """
+                # Read by the scripts in bin.
+
+                # The heap in MB; see limits.md in the manual.
+                ZK_SERVER_HEAP=1000
+                """;
+        String file = settings.configDirectory(self) + "/" + CLIENT_CONFIGURATION;
+        return !settings.secure() ? heap : heap + """
+
+                # For zkServer.sh status, as the only client port requires TLS.
+                [ -n "${%1$s:-}" ] || export %1$s=%2$s
+                """.formatted(ClientConfiguration.VARIABLE, quoted(file));
+    }
+
+    /// For commands on a server's host.
+    static String hostClient(String directory) {
+        return "# For commands on this host. They use the server's certificate, and are not the super user.\n"
+                + clientTls(directory, SERVER_KEYS);
+    }
+
+    static String operator(boolean secure, String directory, String credentials) {
+        String login = """
+                # For the commands of quorate: name this file in %s.
+
+                # The super user.
+                quorate.auth=%s
+                """.formatted(ClientConfiguration.VARIABLE, credentials);
+        return !secure
+                ? login
+                : login + """
+
+                # If you move this directory, change the paths.
+                %s
+                # For quorate backup, which connects as a server does.
+                sslQuorum=true
+                ssl.quorum.keyStore.location=%2$s/%3$s
+                ssl.quorum.trustStore.location=%2$s/%4$s
+                """.formatted(clientTls(directory, CLIENT_KEYS), escaped(directory), CLIENT_KEYS, AUTHORITY);
+    }
+
+    static String application(String directory) {
+        return """
+                # For ZooKeeper's Java client, Curator and the commands of quorate. If you move this directory, change the paths.
+                zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+                """ + clientTls(directory, CLIENT_KEYS);
+    }
+
+    /// Kafka spells the keys differently.
+    static String kafka(String directory, String connectString) {
+        return """
+                # Add these lines to server.properties of Kafka's brokers. If you move this directory, change the paths.
+                zookeeper.connect=%s
+                zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+                zookeeper.ssl.client.enable=true
+                zookeeper.ssl.keystore.location=%2$s/%3$s
+                zookeeper.ssl.truststore.location=%2$s/%4$s
+                zookeeper.set.acl=true
+                """.formatted(connectString, escaped(directory), CLIENT_KEYS, AUTHORITY);
+    }
+
+    private static String clientTls(String directory, String keys) {
+        return """
+                zookeeper.client.secure=true
+                zookeeper.ssl.keyStore.location=%1$s/%2$s
+                zookeeper.ssl.trustStore.location=%1$s/%3$s
+                """.formatted(escaped(directory), keys, AUTHORITY);
+    }
+
+    /// One word for a shell.
+    static String quoted(String word) {
+        return word.matches("[\\w/.:,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

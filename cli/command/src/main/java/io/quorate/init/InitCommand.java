@@ -1,0 +1,238 @@
+package io.quorate.init;
+
+import io.quorate.auth.Authentication;
+import io.quorate.auth.DigestScheme;
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// Writes the files of a new ensemble, and later those of further hosts and clients.
+@Command(
+        name = "init",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        customSynopsis = {
+            "quorate init [--secure] [OPTION]... HOST...",
+            "       quorate init [--dir=DIR] [--days=N] --add-host=HOST",
+            "       quorate init [--dir=DIR] [--days=N] --add-client=NAME",
+            "       quorate init [--dir=DIR] [--days=N] --renew"
+        },
+        description = {
+            "Writes the configuration and the certificates for each host of a new ensemble.",
+            "It contacts no host: you copy the files. It replaces nothing but certificates, and those only with"
+                    + " --renew.",
+            "Exit code 0: done. 1: the directory does not allow it. 2: invalid arguments."
+        })
+public final class InitCommand implements Callable<Integer> {
+    private static final int DEFAULT_DAYS = 365;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "HOST",
+            description = "The names or IPv4 addresses of the servers, usually three or five. They get the ids 1, 2, 3"
+                    + " and so on.")
+    private List<String> hostNames = List.of();
+
+    @Option(names = "--secure", description = "TLS on all connections, and a certificate for each client.")
+    private boolean secure;
+
+    @Option(names = "--dir", paramLabel = "DIR", description = "The directory to write (default: ensemble).")
+    private Path directory = Path.of("ensemble");
+
+    @Option(
+            names = "--config-dir",
+            paramLabel = "DIR",
+            description = "The directory of zoo.cfg on the hosts (default: /etc/quorate). " + Settings.HOST
+                    + " stands for the host.")
+    private @Nullable String configDirectory;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "The same for dataDir (default: /var/lib/quorate). By default, servers on loopback addresses"
+                    + " run in the directories that this command writes.")
+    private @Nullable String dataDirectory;
+
+    @Option(
+            names = "--port-offset",
+            paramLabel = "N",
+            description = "Add N to all ports: 2181 or 2281, 2888, 3888, 7000 and 8080.")
+    private int portOffset;
+
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description = "How long certificates are valid (default: " + DEFAULT_DAYS + ", later as in the first run).")
+    private @Nullable Integer days;
+
+    @Option(names = "--add-host", paramLabel = "HOST", description = "Write the files of one more server.")
+    private @Nullable String newHost;
+
+    @Option(names = "--add-client", paramLabel = "NAME", description = "Write a certificate for one more application.")
+    private @Nullable String newClient;
+
+    @Option(names = "--renew", description = "Give all keys new certificates. Servers load them without a restart.")
+    private boolean renew;
+
+    private final InstantSource clock;
+
+    public InitCommand() {
+        this(InstantSource.system());
+    }
+
+    InitCommand(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /// The work that valid arguments ask for.
+    private interface Task {
+        /// Returns the lines to print.
+        List<String> run() throws IOException, GeneralSecurityException, InterruptedException, CommandException;
+    }
+
+    /// The same in a directory that exists.
+    private interface Change {
+        List<String> apply(EnsembleDirectory ensemble, Instructions instructions, int validDays)
+                throws IOException, GeneralSecurityException, InterruptedException, CommandException;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Path root = directory.toAbsolutePath().normalize();
+        Task task;
+        try {
+            task = task(root, clock.instant());
+        } catch (CommandException e) {
+            return fail(2, e.sentence());
+        }
+        try {
+            task.run().forEach(spec.commandLine().getOut()::println);
+            return 0;
+        } catch (CommandException e) {
+            return fail(1, e.sentence());
+        } catch (AccessDeniedException e) {
+            return fail(1, "Permission denied: " + e.getFile() + ". Run this as another user, or change --dir.");
+        } catch (NoSuchFileException e) {
+            return fail(
+                    1,
+                    root.toString().equals(e.getFile())
+                            ? "Cannot create " + root + ": its parent directory does not exist."
+                            : e.getFile() + " is missing. Restore it from a copy.");
+        } catch (IOException e) {
+            return fail(1, "Cannot write " + root + ": " + e.getMessage() + ".");
+        } catch (GeneralSecurityException e) {
+            return fail(1, "This Java cannot make the certificates: " + e.getMessage() + ".");
+        }
+    }
+
+    private int fail(int exitCode, String sentence) {
+        spec.commandLine().getErr().println(sentence);
+        return exitCode;
+    }
+
+    private Task task(Path root, Instant now) throws CommandException {
+        long tasks = Stream.of(!hostNames.isEmpty(), newHost != null, newClient != null, renew)
+                .filter(Boolean::booleanValue)
+                .count();
+        if (tasks != 1) {
+            throw new CommandException(
+                    tasks == 0
+                            ? "Name the hosts of the servers, such as: quorate init --secure zk1 zk2 zk3"
+                            : "Give only one of these at a time: the hosts of a new ensemble, --add-host, --add-client,"
+                                    + " --renew.");
+        }
+        if (days != null && (days < 1 || days > Authorities.MAX_DAYS)) {
+            throw new CommandException("--days is " + days + "; expected 1 to " + Authorities.MAX_DAYS + ".");
+        }
+        String unused = Settings.checkedDirectory("--dir", root.toString());
+        if (!hostNames.isEmpty()) {
+            return creation(root, now);
+        }
+        Change change = change();
+        return () -> {
+            try (EnsembleDirectory ensemble = EnsembleDirectory.open(root, now)) {
+                Settings settings = ensemble.settings();
+                return change.apply(
+                        ensemble,
+                        new Instructions(root, settings, now),
+                        Objects.requireNonNullElse(days, settings.days()));
+            }
+        };
+    }
+
+    private Task creation(Path root, Instant now) throws CommandException {
+        List<Host> hosts = Host.numbered(hostNames);
+        if (portOffset < 0 || portOffset > Settings.MAX_PORT_OFFSET) {
+            throw new CommandException(
+                    "--port-offset is " + portOffset + "; expected 0 to " + Settings.MAX_PORT_OFFSET + ".");
+        }
+        if (days != null && !secure) {
+            throw new CommandException("--days is for certificates: add --secure.");
+        }
+        boolean local = hosts.getFirst().isLoopback();
+        String own = root + "/" + EnsembleDirectory.HOSTS + "/" + Settings.HOST + "/";
+        String config = Settings.checkedDirectory(
+                "--config-dir",
+                Objects.requireNonNullElse(configDirectory, local ? own + EnsembleDirectory.CONFIG : "/etc/quorate"));
+        String data = Settings.checkedDirectory(
+                "--data-dir",
+                Objects.requireNonNullElse(dataDirectory, local ? own + EnsembleDirectory.DATA : "/var/lib/quorate"));
+        String credentials = "super:" + PrivateFiles.newSecret();
+        Settings settings = new Settings(
+                secure, config, data, portOffset, Objects.requireNonNullElse(days, DEFAULT_DAYS), digest(credentials));
+        settings.checkApart(hosts);
+        return () -> {
+            EnsembleDirectory.create(root, settings, hosts, credentials, now);
+            return new Instructions(root, settings, now).afterCreation(hosts);
+        };
+    }
+
+    private static String digest(String credentials) {
+        var accepted = (Authentication.Accepted)
+                new DigestScheme("SHA1", "").authenticate(credentials.getBytes(StandardCharsets.UTF_8), "");
+        return accepted.identities().getFirst().id();
+    }
+
+    private Change change() throws CommandException {
+        for (String option : List.of("--secure", "--config-dir", "--data-dir", "--port-offset")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new CommandException(option + " is for a new ensemble. Later runs keep what the first one set.");
+            }
+        }
+        if (newHost != null) {
+            String name = Host.checked(newHost);
+            return (ensemble, instructions, validDays) -> instructions.afterHost(
+                    ensemble.addHost(name, validDays), ensemble.hosts().size(), validDays);
+        }
+        if (newClient != null) {
+            String name = EnsembleDirectory.checkedClient(newClient);
+            return (ensemble, instructions, validDays) -> {
+                ensemble.addClient(name, validDays);
+                return instructions.afterClient(name, validDays);
+            };
+        }
+        return (ensemble, instructions, validDays) -> {
+            boolean extended = ensemble.renew(validDays);
+            return instructions.afterRenewal(ensemble.hosts(), ensemble.clients(), extended, validDays);
+        };
+    }
+}

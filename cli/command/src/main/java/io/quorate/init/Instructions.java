@@ -1,0 +1,136 @@
+package io.quorate.init;
+
+import static io.quorate.init.ConfigTexts.quoted;
+import static io.quorate.init.EnsembleDirectory.CLIENTS;
+import static io.quorate.init.EnsembleDirectory.CONFIG;
+import static io.quorate.init.EnsembleDirectory.HOSTS;
+import static io.quorate.init.EnsembleDirectory.OPERATOR;
+
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.Sentences;
+import io.quorate.init.Settings.Port;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a run has written, and what the user does next. Never a secret.
+record Instructions(Path root, Settings settings, Instant now) {
+    private static final String MANUAL = "For each step, see docs/three-hosts.md.";
+
+    List<String> afterCreation(List<Host> hosts) {
+        List<String> lines = new ArrayList<>(List.of("Wrote " + root + ":"));
+        hosts.forEach(host -> lines.add(row(HOSTS + "/" + host.name(), "server " + host.id())));
+        lines.add(row(OPERATOR, "for the commands, as the super user"));
+        if (settings.secure()) {
+            lines.add(row(
+                    CLIENTS + "/" + EnsembleDirectory.FIRST_CLIENT, "for an application; --add-client writes more"));
+            lines.add(row(EnsembleDirectory.AUTHORITY, "signs the certificates; keep it, and copy it to no host"));
+            lines.add(validity(settings.days()));
+        } else {
+            lines.add("Without --secure, anybody who reaches the ports can read and change znodes, and join as a"
+                    + " server.");
+        }
+        lines.add("");
+        lines.addAll(installation(hosts));
+        lines.add("Then, on this machine:");
+        lines.add("  export " + ClientConfiguration.VARIABLE + "="
+                + quoted(root.resolve(OPERATOR)
+                        .resolve(ConfigTexts.CLIENT_CONFIGURATION)
+                        .toString()));
+        lines.add("  export QUORATE_SERVER=" + settings.connectString(hosts));
+        lines.add(command("status --all"));
+        lines.add(MANUAL);
+        return lines;
+    }
+
+    List<String> afterHost(Host host, int hosts, int days) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Wrote " + root.resolve(HOSTS).resolve(host.name()) + " for server " + host.id() + ".");
+        if (settings.secure()) {
+            lines.add(validity(days));
+        }
+        lines.addAll(installation(List.of(host)));
+        lines.add("When it runs, make it a member:");
+        lines.add(command("shell reconfig -add " + quoted(settings.serverLine(host, true))));
+        if (hosts % 2 == 0) {
+            lines.add(hosts + " servers survive no more failures than " + (hosts - 1) + ": add or remove one more.");
+        }
+        return lines;
+    }
+
+    List<String> afterClient(String name, int days) {
+        return List.of(
+                "Wrote " + root.resolve(CLIENTS).resolve(name) + ".",
+                validity(days),
+                "Give the client a znode of its own:",
+                command("shell create /" + name + " '' x509:CN=" + name + ":cdrwa"));
+    }
+
+    /// @param extended whether the authorities were renewed, too
+    List<String> afterRenewal(List<Host> hosts, List<String> clients, boolean extended, int days) {
+        List<String> renewed = new ArrayList<>();
+        hosts.forEach(host -> renewed.add(HOSTS + "/" + host.name()));
+        renewed.add(OPERATOR);
+        clients.forEach(name -> renewed.add(CLIENTS + "/" + name));
+        if (extended) {
+            renewed.add(EnsembleDirectory.AUTHORITY);
+        }
+        return List.of(
+                "Renewed the certificates of " + Sentences.enumerate(renewed) + " in " + root + ".",
+                validity(days),
+                runsInPlace(hosts.getFirst())
+                        ? "The servers use them from their next connection on."
+                        : "Copy " + HOSTS + "/HOST/" + CONFIG + "/*.pem to " + shown(settings.configPattern())
+                                + " on each host. The servers need no restart.",
+                "Give each application its new files.");
+    }
+
+    private List<String> installation(List<Host> hosts) {
+        List<String> lines = new ArrayList<>();
+        if (runsInPlace(hosts.getFirst())) {
+            lines.add("Start each server in a terminal of its own:");
+            hosts.forEach(host -> lines.add(command("server " + quoted(settings.configDirectory(host) + "/zoo.cfg"))));
+        } else {
+            String host = hosts.size() == 1 ? hosts.getFirst().name() : "HOST";
+            lines.add("Copy " + HOSTS + "/" + host + " to " + (hosts.size() == 1 ? "that" : "each")
+                    + " host, and start the server:");
+            lines.add(row(CONFIG + "/*", "to " + shown(settings.configPattern())));
+            lines.add(row(EnsembleDirectory.DATA + "/myid", "to " + shown(settings.dataPattern())));
+            lines.add("Open the ports " + settings.port(Port.QUORUM) + " and " + settings.port(Port.ELECTION)
+                    + " for the other servers, " + settings.clientPort() + " for clients, and "
+                    + settings.port(Port.METRICS) + " for Prometheus.");
+        }
+        return lines;
+    }
+
+    private boolean runsInPlace(Host host) {
+        return host.isLoopback()
+                && settings.configDirectory(host)
+                        .equals(root.resolve(HOSTS)
+                                .resolve(host.name())
+                                .resolve(CONFIG)
+                                .toString());
+    }
+
+    private String validity(int days) {
+        return "The certificates expire on " + LocalDate.ofInstant(now.plus(Duration.ofDays(days)), ZoneOffset.UTC)
+                + ". Run quorate init --renew before then.";
+    }
+
+    /// With the path of the script, which need not be on the PATH.
+    private static String command(String arguments) {
+        return "  " + quoted(System.getProperty("quorate.command", "quorate")) + " " + arguments;
+    }
+
+    private static String shown(String pattern) {
+        return pattern.replace(Settings.HOST, "HOST");
+    }
+
+    private static String row(String name, String meaning) {
+        return "  %-18s  %s".formatted(name, meaning);
+    }
+}

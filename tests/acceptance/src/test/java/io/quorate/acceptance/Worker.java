@@ -29,7 +29,7 @@ public final class Worker implements AutoCloseable {
         this(name, stalls, PAUSE, work);
     }
 
-    Worker(String name, Stalls stalls, Duration pause, Work work) {
+    public Worker(String name, Stalls stalls, Duration pause, Work work) {
         this.stalls = stalls;
         thread = Thread.ofPlatform().name(name).start(() -> run(work, pause));
     }

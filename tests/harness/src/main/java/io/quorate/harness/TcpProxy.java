@@ -92,6 +92,16 @@ public final class TcpProxy implements AutoCloseable {
         }
     }
 
+    /// Starts a proxy for `port` on the same port of another loopback address. Needs Linux.
+    public static TcpProxy at(String host, int port) {
+        var target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        try {
+            return at(ProxyLoop.shared(), new InetSocketAddress(host, port), target, () -> Interceptor.NONE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start a proxy at " + host + ":" + port, e);
+        }
+    }
+
     /// Starts a proxy on a port that the caller has reserved.
     public static TcpProxy at(
             ProxyLoop loop, InetSocketAddress address, InetSocketAddress target, Supplier<Interceptor> interceptors)

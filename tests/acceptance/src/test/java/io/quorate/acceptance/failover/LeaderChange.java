@@ -12,7 +12,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 
 /// The ways in which an ensemble loses its leader.
-enum LeaderChange {
+public enum LeaderChange {
     STOP,
     /// Needs a leader that is a process.
     KILL,
@@ -48,7 +48,7 @@ enum LeaderChange {
     }
 
     /// Asks for a handover until `successor` leads. A leader refuses while the successor is not in sync.
-    static void moveTo(Member successor) {
+    public static void moveTo(Member successor) {
         Eventually.passes(successor + " takes over", () -> {
             HttpResponse<String> response =
                     Http.send(Http.request(successor.adminPort(), "/commands/leader_change?server=" + successor.id())

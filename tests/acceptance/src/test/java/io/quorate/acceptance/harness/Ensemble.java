@@ -57,19 +57,30 @@ public final class Ensemble implements AutoCloseable {
         }
     }
 
-    /// @param proxied whether all traffic passes through the proxies of {@link #proxies}
-    Ensemble(Path directory, Plan plan, Map<String, String> settings, boolean proxied) {
+    /// Whether the traffic passes through {@link #proxies}, and how the servers find them.
+    enum Network {
+        DIRECT,
+        PROXIES_BY_PORT,
+        PROXIES_BY_NAME
+    }
+
+    Ensemble(Path directory, Plan plan, Map<String, String> settings, Network network) {
         this.plan = plan;
         // All servers use the same `observerMasterPort`, so each needs its own address.
         boolean separateAddresses = settings.containsKey("observerMasterPort");
         var all = new ArrayList<Member>();
         for (Flavor flavor : plan.flavors()) {
             int id = all.size() + 1;
-            String host = "127.0.0." + (separateAddresses ? id : 1);
+            String host =
+                    network == Network.PROXIES_BY_NAME ? "server-" + id : "127.0.0." + (separateAddresses ? id : 1);
             all.add(new Member(id, directory.resolve("server-" + id), flavor, host));
         }
         members = Collections.unmodifiableList(all);
-        proxies = proxied ? new EnsembleProxies(members) : null;
+        proxies = switch (network) {
+            case DIRECT -> null;
+            case PROXIES_BY_PORT -> EnsembleProxies.byPort(members);
+            case PROXIES_BY_NAME -> EnsembleProxies.byName(members);
+        };
         var merged = new HashMap<>(SETTINGS);
         // A test that chooses `syncLimit` is about detecting failures, and gets the default timeout.
         if (!settings.containsKey("syncLimit")) {

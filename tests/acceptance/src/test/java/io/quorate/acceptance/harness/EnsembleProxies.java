@@ -2,19 +2,31 @@ package io.quorate.acceptance.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.quorate.harness.Command;
 import io.quorate.harness.TcpProxy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// The proxies of an ensemble. Each server reaches each other server through two proxies, for the quorum port and the
 /// election port. One more proxy stands in front of each client port.
 public final class EnsembleProxies implements AutoCloseable {
+    private static final String HOSTS_PROPERTY = "jdk.net.hosts.file";
+
+    /// In the directory of each server, which is its working directory.
+    private static final String HOSTS_FILE = "hosts";
+
     /// The connections that `from` opens to `to`.
     private record Route(Member from, Member to) {}
 
@@ -27,16 +39,62 @@ public final class EnsembleProxies implements AutoCloseable {
     private final Map<Route, Pair> routes = new ConcurrentHashMap<>();
     private final Map<Member, TcpProxy> toClients = new LinkedHashMap<>();
 
-    EnsembleProxies(List<Member> members) {
-        for (Member to : members) {
-            toClients.put(to, TcpProxy.to(to.clientPort()));
-            for (Member from : members) {
+    private EnsembleProxies(List<Member> members) {
+        members.forEach(member -> toClients.put(member, TcpProxy.to(member.clientPort())));
+    }
+
+    /// Each proxy has a port of its own, so each server has other `server.N` lines.
+    static EnsembleProxies byPort(List<Member> members) {
+        var proxies = new EnsembleProxies(members);
+        proxies.connect((from, to) -> new Pair(
+                TcpProxy.to(to.quorumPort()), TcpProxy.to(to.electionPort(), () -> proxies.rewriteAddress(from, to))));
+        return proxies;
+    }
+
+    /// Each server has its own hosts file, in which the names of its peers resolve to the address of its proxies.
+    /// These use the same ports as the peers.
+    static EnsembleProxies byName(List<Member> members) {
+        members.forEach(member -> writeHostsFile(member, members));
+        var proxies = new EnsembleProxies(members);
+        proxies.connect((from, to) -> new Pair(
+                TcpProxy.at(addressOfProxies(from), to.quorumPort()),
+                TcpProxy.at(addressOfProxies(from), to.electionPort())));
+        return proxies;
+    }
+
+    private void connect(BiFunction<Member, Member, Pair> factory) {
+        for (Member to : toClients.keySet()) {
+            for (Member from : toClients.keySet()) {
                 if (from != to) {
-                    TcpProxy election = TcpProxy.to(to.electionPort(), () -> rewriteAddress(from, to));
-                    routes.put(new Route(from, to), new Pair(TcpProxy.to(to.quorumPort()), election));
+                    routes.put(new Route(from, to), factory.apply(from, to));
                 }
             }
         }
+    }
+
+    private static String addressOfProxies(Member from) {
+        return "127.0.1." + from.id();
+    }
+
+    private static void writeHostsFile(Member reader, List<Member> members) {
+        try {
+            String machine =
+                    Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+            var lines = new ArrayList<>(List.of("127.0.0.1 localhost " + machine));
+            for (Member member : members) {
+                lines.add((member == reader ? "127.0.0.1" : addressOfProxies(reader)) + " " + member.host());
+            }
+            Files.write(Files.createDirectories(reader.directory()).resolve(HOSTS_FILE), lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the hosts file of " + reader, e);
+        }
+        reader.asProcess().setProperty(HOSTS_PROPERTY, HOSTS_FILE);
+    }
+
+    /// Lets a command resolve names as `member` does, in an ensemble from {@link
+    /// Testbed#reconfigurableProxiedEnsemble}.
+    public static Command beside(Member member, Command command) {
+        return command.in(member.directory()).with("JAVA_TOOL_OPTIONS", "-D" + HOSTS_PROPERTY + "=" + HOSTS_FILE);
     }
 
     /// The first message of an election connection has the sender's own address, and a connection back to it would

@@ -17,10 +17,7 @@ public enum Flavor {
     QUORATE("Quorate") {
         @Override
         Command command(Path config) {
-            return Archive.script("zkServer.sh", "start-foreground", config)
-                    .with("ZK_SERVER_HEAP", HEAP_MIB)
-                    .with("ZOO_LOG_DIR", config.resolveSibling("logs").toString())
-                    .with("JMXDISABLE", "true");
+            return ofQuorate(Archive.unpackedOnce(), config);
         }
     },
 
@@ -89,6 +86,15 @@ public enum Flavor {
         // Quorum TLS needs Netty.
         String jars = JavaClient.jars(List.of(version, "servers")) + File.pathSeparator + jarsOfTests("netty-");
         return ofApache(config, List.of(), jars);
+    }
+
+    /// @param home an unpacked archive
+    static Command ofQuorate(Path home, Path config) {
+        String script = home.resolve("bin/zkServer.sh").toString();
+        return withTestJvmFlags(Command.of(script, "start-foreground", config.toString()))
+                .with("ZK_SERVER_HEAP", HEAP_MIB)
+                .with("ZOO_LOG_DIR", config.resolveSibling("logs").toString())
+                .with("JMXDISABLE", "true");
     }
 
     /// Jars only: class data sharing does not support directories.

@@ -123,6 +123,10 @@ public final class Member {
         return clientPort;
     }
 
+    String host() {
+        return host;
+    }
+
     int quorumPort() {
         return quorumPort;
     }
@@ -202,6 +206,12 @@ public final class Member {
         }
     }
 
+    /// Starts a process of the release of Quorate that is unpacked in `home`.
+    public void startFrom(Path home) {
+        requireStopped();
+        fork(Flavor.QUORATE, Flavor.ofQuorate(home, config()));
+    }
+
     /// Starts a process with one more environment variable.
     public void startWith(String variable, String value) {
         requireStopped();
@@ -279,12 +289,16 @@ public final class Member {
         String _ = signal("-CONT");
     }
 
-    /// Returns the process id.
-    private String signal(String signal) {
+    public ProcessHandle process() {
         if (!(server instanceof RunningServer.Forked(Process process)) || !process.isAlive()) {
             throw new IllegalStateException(this + " is not a running process; call asProcess() before its start");
         }
-        String pid = Long.toString(process.pid());
+        return process.toHandle();
+    }
+
+    /// Returns the process id.
+    private String signal(String signal) {
+        String pid = Long.toString(process().pid());
         String _ = Command.of("kill", signal, pid).in(directory()).run().succeeded();
         return pid;
     }

@@ -30,7 +30,7 @@ public final class SharedEnsemble implements ParameterResolver {
                         Testbed.emptied(Archive.WORK_DIRECTORY.resolve("stage/shared")),
                         new Ensemble.Plan(Collections.nCopies(3, Flavor.underTest())),
                         Map.of(),
-                        false)
+                        Ensemble.Network.DIRECT)
                 .start();
     }
 }

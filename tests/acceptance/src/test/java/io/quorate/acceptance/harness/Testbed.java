@@ -139,7 +139,7 @@ public final class Testbed
 
     /// An ensemble with observers or with servers that join later, not started yet.
     public Ensemble ensemble(Ensemble.Plan plan, Map<String, String> settings) {
-        return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, false));
+        return ensemble(plan, settings, Ensemble.Network.DIRECT);
     }
 
     /// Servers of the flavor under test with {@link Ensemble#proxies} between them, not started yet.
@@ -148,7 +148,17 @@ public final class Testbed
     }
 
     public Ensemble proxiedEnsemble(Ensemble.Plan plan, Map<String, String> settings) {
-        return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, true));
+        return ensemble(plan, settings, Ensemble.Network.PROXIES_BY_PORT);
+    }
+
+    /// Like {@link #proxiedEnsemble}, but all servers have the same `server.N` lines, so a reconfiguration keeps the
+    /// proxies in place. The servers are processes, and need Linux.
+    public Ensemble reconfigurableProxiedEnsemble(Ensemble.Plan plan, Map<String, String> settings) {
+        return ensemble(plan, settings, Ensemble.Network.PROXIES_BY_NAME);
+    }
+
+    private Ensemble ensemble(Ensemble.Plan plan, Map<String, String> settings, Ensemble.Network network) {
+        return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, network));
     }
 
     /// An {@link Archive#script} that runs in the test's directory.

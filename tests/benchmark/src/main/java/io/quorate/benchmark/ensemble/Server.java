@@ -3,6 +3,7 @@ package io.quorate.benchmark.ensemble;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.harness.Command;
 import io.quorate.harness.FlushFaults;
+import io.quorate.harness.JvmMonitor;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

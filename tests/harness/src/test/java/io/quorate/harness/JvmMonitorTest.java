@@ -1,4 +1,4 @@
-package io.quorate.benchmark.ensemble;
+package io.quorate.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

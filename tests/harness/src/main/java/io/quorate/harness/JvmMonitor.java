@@ -1,4 +1,4 @@
-package io.quorate.benchmark.ensemble;
+package io.quorate.harness;
 
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
@@ -15,7 +15,7 @@ import javax.management.remote.JMXServiceURL;
 
 /// Reads the heap statistics of a server's JVM through JMX. The server needs no options: attaching starts its
 /// management agent. Each query makes the server allocate some tens of kilobytes.
-final class JvmMonitor implements AutoCloseable {
+public final class JvmMonitor implements AutoCloseable {
     private static final String THREADS = "java.lang:type=Threading";
     private static final String DIAGNOSTICS = "com.sun.management:type=DiagnosticCommand";
 
@@ -36,7 +36,7 @@ final class JvmMonitor implements AutoCloseable {
 
     /// The address is trusted: it comes from a child process.
     @SuppressWarnings("BanJNDI")
-    static JvmMonitor of(ProcessHandle process) throws IOException {
+    public static JvmMonitor of(ProcessHandle process) throws IOException {
         try {
             VirtualMachine machine = VirtualMachine.attach(Long.toString(process.pid()));
             try {
@@ -46,12 +46,12 @@ final class JvmMonitor implements AutoCloseable {
                 machine.detach();
             }
         } catch (AttachNotSupportedException e) {
-            throw new EnsembleFailure("cannot attach to process " + process.pid() + ": " + e.getMessage());
+            throw new IOException("cannot attach to process " + process.pid() + ": " + e.getMessage());
         }
     }
 
     /// The bytes allocated since the start, including by exited threads. Independent of garbage collection.
-    long allocatedBytes() throws IOException {
+    public long allocatedBytes() throws IOException {
         try {
             return (Long) beans.getAttribute(new ObjectName(THREADS), "TotalThreadAllocatedBytes");
         } catch (JMException e) {
@@ -60,7 +60,7 @@ final class JvmMonitor implements AutoCloseable {
     }
 
     /// The live heap, after a full collection.
-    long liveBytes() throws IOException {
+    public long liveBytes() throws IOException {
         try {
             var histogram = (String) beans.invoke(
                     new ObjectName(DIAGNOSTICS), "gcClassHistogram", new Object[] {new String[0]}, new String[] {
@@ -68,7 +68,7 @@ final class JvmMonitor implements AutoCloseable {
                     });
             Matcher total = TOTAL.matcher(histogram);
             if (!total.find()) {
-                throw new EnsembleFailure("the server's class histogram has no total");
+                throw new IOException("the server's class histogram has no total");
             }
             return Long.parseLong(total.group(1));
         } catch (JMException e) {
@@ -76,8 +76,8 @@ final class JvmMonitor implements AutoCloseable {
         }
     }
 
-    private static EnsembleFailure failure(JMException e) {
-        return new EnsembleFailure("cannot query a server's JVM: " + e);
+    private static IOException failure(JMException e) {
+        return new IOException("cannot query a server's JVM: " + e);
     }
 
     @Override

@@ -1,0 +1,276 @@
+package io.quorate.acceptance.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.failover.LeaderChange;
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.EnsembleProxies;
+import io.quorate.acceptance.harness.HangingDisk;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.soak.Plan.Step;
+import io.quorate.acceptance.soak.load.Load;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Srvr;
+import io.quorate.harness.TcpProxy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Carries out the steps of a plan on one ensemble. Each step begins and ends with three servers that serve, and with
+/// clients that work.
+final class Steps {
+    private static final Duration LINK_DELAY = Duration.ofMillis(40);
+    private static final long LINK_BYTES_PER_SECOND = 500_000;
+
+    final Servers servers;
+    final Load load;
+    final Backups backups;
+    private final EnsembleProxies proxies;
+    private final List<HangingDisk> disks;
+
+    /// Starts the founders and the clients.
+    ///
+    /// @param home the unpacked archive from which the servers start
+    Steps(Testbed testbed, Servers servers, Path home) throws Exception {
+        this.servers = servers;
+        proxies = servers.ensemble.proxies();
+        disks = servers.founders().stream().map(HangingDisk::new).toList();
+        backups = new Backups(testbed, servers);
+        servers.founders().forEach(member -> servers.startFrom(home, member));
+        servers.ensemble.awaitServing();
+        load = testbed.closing(new Load(servers.ensemble));
+        load.resume();
+    }
+
+    /// Pauses the clients, and checks all that they and the servers must agree on. Returns the tree.
+    TreeImage pauseAndCheck() throws Exception {
+        servers.assertSameDigests();
+        load.pause();
+        load.awaitSettled();
+        TreeImage image = servers.commonTree();
+        load.verify(image);
+        assertThat(servers.problems()).as("problems of servers").isEmpty();
+        return image;
+    }
+
+    void perform(Step step) throws Exception {
+        Member target = servers.ensemble.member(step.target());
+        if (step.action() != Action.UPGRADE) {
+            LeaderChange.moveTo(servers.ensemble.member(step.leader()));
+        }
+        Runnable lasting = () -> load.runFor(step.time());
+        // The other servers must go on without the target.
+        Runnable without = () -> {
+            servers.awaitWriteThrough(servers.except(target));
+            lasting.run();
+        };
+        HangingDisk disk = disks.get(step.target() - 1);
+        switch (step.action()) {
+            case UPGRADE -> upgrade(step.target() == step.leader(), lasting);
+            case POWER_FAILURE -> {
+                servers.killAll();
+                servers.founders().forEach(servers::start);
+            }
+            case ENSEMBLE_RESTORE -> restoreEnsemble();
+            case KILL -> {
+                servers.kill(target);
+                without.run();
+                servers.start(target);
+            }
+            case RESTART -> {
+                servers.stop(target);
+                without.run();
+                servers.start(target);
+            }
+            case FREEZE -> {
+                target.freeze();
+                without.run();
+                target.thaw();
+            }
+            case NO_QUORUM -> {
+                List<Member> others = servers.except(servers.longLived);
+                others.forEach(servers::kill);
+                lasting.run();
+                others.forEach(servers::start);
+            }
+            case PARTITION -> {
+                proxies.partition(List.of(target), servers.except(target));
+                without.run();
+            }
+            case CANNOT_SEND -> {
+                servers.except(target).forEach(other -> proxies.stall(target, other));
+                without.run();
+            }
+            case CANNOT_RECEIVE -> {
+                servers.except(target).forEach(other -> proxies.stall(other, target));
+                without.run();
+            }
+            case RESETS -> {
+                servers.except(target).forEach(other -> proxies.resetMidMessage(target, other));
+                servers.founders().forEach(member -> proxies.toClients(member).resetMidMessage());
+                lasting.run();
+            }
+            case SLOW_LINKS -> {
+                for (Member other : servers.except(target)) {
+                    proxies.delay(target, other, LINK_DELAY);
+                    proxies.throttle(target, other, LINK_BYTES_PER_SECOND);
+                }
+                lasting.run();
+            }
+            case CLIENTS_CUT_OFF -> {
+                // The target carries out requests whose replies never arrive.
+                proxies.toClients(target).stall(TcpProxy.Direction.TO_CLIENT);
+                lasting.run();
+                proxies.toClients(target).disconnect();
+                load.awaitProgress();
+            }
+            case SESSION_EXPIRY -> load.expireFragileClient();
+            case HANGING_DISK -> {
+                disk.hang();
+                without.run();
+                disk.resume();
+            }
+            case SLOW_DISK -> {
+                disk.slowDown();
+                lasting.run();
+                disk.resume();
+            }
+            case DAMAGED_FILE -> {
+                servers.kill(target);
+                damage(target.data(), step.time().toMillis());
+                without.run();
+                servers.start(target);
+            }
+            case LOST_DISK -> {
+                servers.kill(target);
+                Testbed.remove(target.versionTwo());
+                without.run();
+                servers.start(target);
+            }
+            case FIVE_SERVERS -> growAndShrink(target, without);
+            case OBSERVER -> observe(target, lasting);
+            case BACKUP -> backUpAndRestoreACopy(lasting);
+            case SNAPSHOT_RESTORE -> restoreSnapshot(target);
+        }
+        proxies.heal();
+        servers.ensemble.awaitServing();
+        load.awaitProgress();
+    }
+
+    /// Follows `docs/upgrading.md`, but may also begin with the leader.
+    private void upgrade(boolean leaderFirst, Runnable lasting) {
+        backups.take();
+        Member leader = servers.ensemble.leader();
+        var order = new ArrayList<>(servers.except(leader));
+        order.add(leaderFirst ? 0 : order.size(), leader);
+        for (Member member : order) {
+            String before = version(member);
+            servers.stop(member);
+            servers.start(member);
+            servers.ensemble.awaitServing();
+            assertThat(version(member))
+                    .as("the version of %s after its upgrade", member)
+                    .isNotEqualTo(before);
+            load.awaitProgress();
+            lasting.run();
+        }
+    }
+
+    private static String version(Member member) {
+        return Eventually.yields(member + " serves", () -> Srvr.ask(member.clientPort()))
+                .version();
+    }
+
+    /// Flips a bit in the newest log, the newest snapshot or an epoch file.
+    private static void damage(DataFiles files, long choice) throws IOException {
+        List<DataFiles.LogRecord> records = files.logs().isEmpty()
+                ? List.of()
+                : DataFiles.records(files.logs().getLast());
+        if (choice % 3 == 0) {
+            Path _ = DataFiles.flip(files.acceptedEpoch(), 0);
+        } else if (choice % 3 == 1 && records.size() > 2) {
+            DataFiles.LogRecord middle = records.get(records.size() / 2);
+            Path _ = DataFiles.flip(middle.file(), middle.entry());
+        } else {
+            Path snapshot = files.snapshots().getLast();
+            Path _ = DataFiles.flip(snapshot, (int) (Files.size(snapshot) / 2));
+        }
+    }
+
+    /// Five servers lose two, and a server that is removed leads until then.
+    private void growAndShrink(Member target, Runnable without) throws IOException {
+        for (Member spare : servers.spares()) {
+            servers.join(spare);
+        }
+        List<Member> lost = List.of(target, servers.spares().getFirst());
+        lost.forEach(servers::kill);
+        without.run();
+        lost.forEach(servers::start);
+        servers.ensemble.awaitServing();
+        servers.assertSameDigests();
+        LeaderChange.moveTo(servers.spares().getLast());
+        servers.leave(servers.spares());
+    }
+
+    /// A spare server takes the target's vote for a while.
+    private void observe(Member target, Runnable lasting) throws IOException {
+        Member spare = servers.spares().getFirst();
+        servers.join(spare);
+        servers.demote(target);
+        servers.awaitWriteThrough(List.of(target));
+        lasting.run();
+        servers.promote(target);
+        servers.leave(List.of(spare));
+    }
+
+    /// Both backups run while clients write, and the restored moment lies between them.
+    private void backUpAndRestoreACopy(Runnable lasting) throws Exception {
+        backups.take();
+        load.awaitProgress();
+        TreeImage image = pauseAndCheck();
+        load.resume();
+        lasting.run();
+        backups.take();
+        backups.assertRestores(image);
+        backups.pruneAndVerify();
+    }
+
+    private void restoreEnsemble() throws Exception {
+        TreeImage before = pauseAndCheck();
+        backups.take();
+        makeAMistake();
+        backups.restoreEnsemble();
+        assertUndone(before);
+        backups.take();
+    }
+
+    private void restoreSnapshot(Member target) throws Exception {
+        TreeImage before = pauseAndCheck();
+        byte[] snapshot = backups.snapshot(target);
+        makeAMistake();
+        backups.restoreSnapshot(target, snapshot);
+        assertUndone(before);
+    }
+
+    /// Overwrites a znode of the paused clients, which only the restore can undo.
+    private void makeAMistake() {
+        load.allowExpiries();
+        Eventually.passes("a mistake", () -> {
+            try (StockClient client = StockClient.connect(servers.founders())) {
+                var _ = client.zk().setData(Load.A_DURABLE_ZNODE, new byte[0], -1);
+            }
+        });
+        TreeImage _ = servers.commonTree();
+    }
+
+    private void assertUndone(TreeImage before) {
+        Backups.assertSame(Load.durablePart(before), Load.durablePart(servers.commonTree()), "the restored ensemble");
+        load.resume();
+    }
+}

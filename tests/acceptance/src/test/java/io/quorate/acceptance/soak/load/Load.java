@@ -1,0 +1,193 @@
+package io.quorate.acceptance.soak.load;
+
+import io.quorate.acceptance.Stalls;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.client.Coordinator;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.TcpProxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+
+/// All clients of one ensemble. They begin paused, and reach the servers through proxies.
+public final class Load implements AutoCloseable {
+    /// It belongs to the {@link #durablePart}.
+    public static final String A_DURABLE_ZNODE = Hold.STORE;
+
+    /// Many faults end a session of the fragile client.
+    private static final Duration FRAGILE_TIMEOUT = Duration.ofSeconds(4);
+
+    private static final int SIGNIFICANT_DIGITS = 2;
+
+    private final Ensemble ensemble;
+    private final String servers;
+    private final List<TcpProxy> fragileProxies;
+    private final Recorder writeMicros = new Recorder(SIGNIFICANT_DIGITS);
+    private final Recorder readMicros = new Recorder(SIGNIFICANT_DIGITS);
+    private final List<Session> sessions = new ArrayList<>();
+    private final List<Worker> workers = new ArrayList<>();
+    private final Coordinator steady;
+    private final Coordinator fragile;
+    private final CuratorContender curator;
+    private final Locks locks;
+    private final Services services;
+    private final List<Activity> activities;
+
+    /// The latencies since the previous reading, in microseconds.
+    ///
+    /// @param writes of a batch of the ledgers, until its result is known
+    public record Latencies(Histogram writes, Histogram reads) {}
+
+    /// Clients with long sessions also try the members that are not running.
+    public Load(Ensemble ensemble) throws Exception {
+        this.ensemble = ensemble;
+        servers = addresses(
+                ensemble.members().stream().map(ensemble.proxies()::toClients).toList());
+        List<Member> running = ensemble.running();
+        fragileProxies =
+                running.stream().map(member -> TcpProxy.to(member.clientPort())).toList();
+        steady = connect(servers, Session.TIMEOUT);
+        fragile = connect(addresses(fragileProxies), FRAGILE_TIMEOUT);
+        curator = new CuratorContender(servers);
+        Session treeWriter = open("tree");
+        treeWriter.create(Hold.STORE, "0");
+        treeWriter.create(Visitors.ROOT, "");
+        locks = new Locks(steady, fragile, curator);
+        services = new Services(steady, fragile);
+        var watched = new Ledger(1, open("ledger-1"), writeMicros);
+        activities = List.of(
+                watched,
+                new Ledger(2, open("ledger-2"), writeMicros),
+                new Watches(watched, open("watcher"), readMicros),
+                new Branches(treeWriter),
+                locks,
+                services,
+                new Visitors(addresses(
+                        running.stream().map(ensemble.proxies()::toClients).toList())));
+    }
+
+    private static String addresses(List<TcpProxy> proxies) {
+        return proxies.stream().map(TcpProxy::address).collect(Collectors.joining(","));
+    }
+
+    private static Coordinator connect(String servers, Duration timeout) throws InterruptedException {
+        return Coordinator.builder(servers)
+                .sessionTimeout(timeout)
+                .connectTimeout(Eventually.TIMEOUT)
+                .connect();
+    }
+
+    private Session open(String name) throws Exception {
+        sessions.add(new Session(name, servers));
+        return sessions.getLast();
+    }
+
+    /// The part of the tree that does not depend on sessions.
+    public static TreeImage durablePart(TreeImage image) {
+        var znodes = new TreeMap<>(image.below(Ledger.ROOT));
+        znodes.putAll(image.below(Branches.ROOT));
+        znodes.put(Hold.STORE, image.at(Hold.STORE));
+        return new TreeImage(znodes);
+    }
+
+    /// Starts the clients, and blocks until each has made progress.
+    public void resume() {
+        for (Activity activity : activities) {
+            for (Activity.Task task : activity.tasks()) {
+                workers.add(new Worker(task.name(), new Stalls(), task.pause(), task.work()));
+            }
+        }
+        awaitProgress(workers.stream().map(_ -> 0).toList());
+    }
+
+    /// Blocks until each client has completed an iteration that it begins from now on.
+    public void awaitProgress() {
+        awaitProgress(workers.stream().map(worker -> worker.done() + 1).toList());
+    }
+
+    private void awaitProgress(List<Integer> counts) {
+        for (int i = 0; i < workers.size(); i++) {
+            workers.get(i).awaitProgress(counts.get(i) + 1 - workers.get(i).done());
+        }
+    }
+
+    /// Lets the clients work for a while, and fails as soon as one of them does.
+    public void runFor(Duration time) {
+        Eventually.stays("the clients work", time, () -> {
+            throwIfFailed();
+            return true;
+        });
+    }
+
+    public void throwIfFailed() {
+        workers.forEach(Worker::throwIfFailed);
+    }
+
+    /// Blocks until no request is in flight. The sessions stay open.
+    public void pause() throws InterruptedException {
+        for (Worker worker : workers.reversed()) {
+            worker.pause();
+        }
+        workers.clear();
+    }
+
+    /// Blocks until the paused clients have cleaned up and all views are current.
+    public void awaitSettled() throws Exception {
+        for (Session session : sessions) {
+            session.checkEphemeral();
+        }
+        try (var reader = new Session("reader", Ensemble.connectString(ensemble.running()))) {
+            Eventually.passes("the paused clients settle", () -> {
+                boolean _ = reader.retry(zk -> {
+                    zk.sync("/");
+                    for (Session session : sessions) {
+                        session.assertSettled(zk);
+                    }
+                    for (Activity activity : activities) {
+                        activity.assertSettled(zk);
+                    }
+                    return true;
+                });
+            });
+        }
+    }
+
+    /// Asserts that the tree is what the paused clients have written.
+    public void verify(TreeImage image) {
+        activities.forEach(activity -> activity.verify(image));
+    }
+
+    /// Call this before an operator ends the sessions of the paused clients.
+    public void allowExpiries() {
+        sessions.forEach(Session::allowExpiry);
+    }
+
+    /// Cuts the fragile client off while it has the lock, until the others have noticed that its session has expired.
+    public void expireFragileClient() throws Exception {
+        locks.loseLease(() -> fragileProxies.forEach(TcpProxy::stall));
+        services.awaitLossOfFragileClient();
+        fragileProxies.forEach(TcpProxy::heal);
+    }
+
+    public Latencies takeLatencies() {
+        return new Latencies(writeMicros.getIntervalHistogram(), readMicros.getIntervalHistogram());
+    }
+
+    @Override
+    public void close() {
+        workers.forEach(Worker::close);
+        workers.clear();
+        sessions.forEach(Session::close);
+        curator.close();
+        steady.close();
+        fragile.close();
+        fragileProxies.forEach(TcpProxy::close);
+    }
+}

@@ -34,6 +34,9 @@ final class BackupObserver {
         /// The connection was lost or could not be made.
         record Lost() implements End {}
 
+        /// A port has accepted the connection, but no leader has replied.
+        record NoReply() implements End {}
+
         /// The leader offers only a snapshot at `zxid`, not the requested txns.
         record OnlySnapshot(Zxid zxid) implements End {}
 
@@ -83,6 +86,7 @@ final class BackupObserver {
     /// Whether the leader is known to share the chapter's history, and not just its last zxid.
     private boolean sameHistory;
 
+    private boolean connected;
     private boolean upToDate;
     private long epoch;
     private List<Long> servers = List.of();
@@ -118,14 +122,14 @@ final class BackupObserver {
 
     /// Blocks until the end.
     ///
-    /// @param leaders quorum ports to try; only a leader's is open
+    /// @param leaders quorum ports to try; the first one that accepts is used
     End run(List<InetSocketAddress> leaders) throws IOException, InterruptedException {
         port.dial(LINK, leaders, CONNECT_MILLIS);
         port.flush();
         while (end == null) {
             Event event = received.next(READ_TIMEOUT_MILLIS);
             if (event == null) {
-                end = new End.Lost();
+                end = lost();
             } else {
                 handle(event);
             }
@@ -140,6 +144,10 @@ final class BackupObserver {
         port.drop(LINK);
         port.flush();
         return end;
+    }
+
+    private End lost() {
+        return connected && epoch == 0 ? new End.NoReply() : new End.Lost();
     }
 
     /// The leader takes a ping as the sign of a backup. Closing the link at once could discard it, so a question that
@@ -167,6 +175,7 @@ final class BackupObserver {
     private void handle(Event event) throws IOException {
         switch (event) {
             case Event.LeaderConnected ignored -> {
+                connected = true;
                 ServerId self = new ServerId(
                         Learner.FIRST_BACKUP_ID + ProcessHandle.current().pid());
                 send(new PeerMessage.LearnerInfo(true, 0, self, PeerCodec.PROTOCOL_VERSION, 0));
@@ -176,7 +185,7 @@ final class BackupObserver {
                 chapter.install(tree, snapshotAtMillis);
                 listener.report("Received " + tree.znodeCount() + " znodes as they were at " + tree.zxid() + ".");
             }
-            case Event.LinkLost ignored -> end = new End.Lost();
+            case Event.LinkLost ignored -> end = lost();
             default -> {
                 // These messages concern only members of the ensemble.
             }

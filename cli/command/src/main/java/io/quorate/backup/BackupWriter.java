@@ -108,18 +108,22 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
                     }
                     beginChapter(why);
                 }
-                case End.Lost() -> {
-                    failures = chapter.last().equals(before) ? failures + 1 : 0;
-                    if (failures == 1) {
-                        report("No leader answers; trying again.");
-                    }
-                    Thread.sleep(PAUSE_MILLIS);
-                }
+                case End.Lost() -> pauseAfterFailure(before);
+                case End.NoReply() -> pauseAfterFailure(before);
             }
         }
         throw new CommandException("No leader answers at " + source.leaders()
                 + ". Does the ensemble have one, and can its quorum port be reached from here? If the servers use sslQuorum or quorum SASL, give their ssl.quorum.* and"
                 + " quorum.auth.* keys with --config or --client-configuration.");
+    }
+
+    /// @param before the end of the chapter before the attempt
+    private void pauseAfterFailure(Zxid before) throws InterruptedException {
+        failures = chapter.last().equals(before) ? failures + 1 : 0;
+        if (failures == 1) {
+            report("No leader answers; trying again.");
+        }
+        Thread.sleep(PAUSE_MILLIS);
     }
 
     private Zxid finish() throws IOException, InterruptedException, CommandException {
@@ -133,14 +137,28 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         return last;
     }
 
+    /// Usually only the leader's port is open. A proxy accepts connections for any server, so then each is tried alone.
     private End connect() throws IOException, InterruptedException {
+        End end = connect(source.leaders());
+        if (end instanceof End.NoReply) {
+            for (InetSocketAddress address : source.leaders()) {
+                End alone = connect(List.of(address));
+                if (!(alone instanceof End.NoReply || alone instanceof End.Lost)) {
+                    return alone;
+                }
+            }
+        }
+        return end;
+    }
+
+    private End connect(List<InetSocketAddress> addresses) throws IOException, InterruptedException {
         progress.show(this::progressText);
         ReceivedEvents received = new ReceivedEvents();
         try (SocketLoops loops = new SocketLoops(1);
                 QuorumPort port = new QuorumPort(loops, QUORUM, source.security(), received, this::receiveSnapshot);
                 received) {
             BackupObserver observer = new BackupObserver(port, received, chapter, repeatsLastTxn, this);
-            End end = observer.run(source.leaders());
+            End end = observer.run(addresses);
             if (observer.wasUpToDate()) {
                 failures = 0;
                 localCopies = 0;

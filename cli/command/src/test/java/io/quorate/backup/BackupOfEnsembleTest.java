@@ -10,7 +10,10 @@ import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.tree.Tree;
+import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,6 +122,29 @@ final class BackupOfEnsembleTest {
         return RunningServer.ask(ServerList.parse(servers.connectString()), Probe.PLAIN).stream()
                 .map(server -> server.metric("backup_age_seconds").orElse(Double.NaN))
                 .toList();
+    }
+
+    /// The proxy of a service mesh accepts a connection, and closes it if its server does not listen.
+    @Test
+    void theLeaderIsFoundAlthoughAnotherPortAcceptsFirst() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "").start();
+                var proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Thread.ofPlatform().daemon().start(() -> {
+                try {
+                    while (true) {
+                        proxy.accept().close();
+                    }
+                } catch (IOException _) {
+                    // The test has ended.
+                }
+            });
+            Path config = Files.writeString(
+                    directory.resolve("mesh.cfg"),
+                    Files.readString(servers.config(1)).replace("\nserver.", "\nserver.1")
+                            + "server.1=127.0.0.1:%d:1\n".formatted(proxy.getLocalPort()));
+
+            assertThat(Tool.backup(archive(), "--config", config).succeeded()).contains("Complete up to");
+        }
     }
 
     @Test

@@ -75,6 +75,8 @@ final class Soak {
     void run(Path release) throws IOException {
         log("Seed %d, %d minutes, server %d is long-lived. The report is in %s"
                 .formatted(seed, length.toMinutes(), plan.longLived(), directory));
+        // The first use trains the class cache, which must not count as part of a step.
+        Path _ = Archive.unpackedOnce();
         try {
             for (long i = 0; i < length.dividedBy(OPENING_PERIOD); i++) {
                 Steps steps = open(release);

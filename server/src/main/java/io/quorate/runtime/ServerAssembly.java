@@ -33,6 +33,7 @@ import io.quorate.runtime.loop.EffectExecutor;
 import io.quorate.runtime.loop.EventInbox;
 import io.quorate.runtime.loop.ReplicaLoop;
 import io.quorate.runtime.loop.ReplicaMetrics;
+import io.quorate.runtime.membership.MemberLifecycle;
 import io.quorate.runtime.monitoring.CertificatesInUse;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.Monitors;
@@ -171,8 +172,9 @@ final class ServerAssembly {
         });
         shutdown.add(graceful::handOver);
         shutdown.add(clients::stopListening);
-        // Shutdown begins here, and runs upwards.
         shutdown.add(stats::markStopping);
+        // Shutdown begins here, and runs upwards.
+        MemberLifecycle.start(config, stats, recentEvents::connectedPeers, fatalErrors, shutdown);
         return stats;
     }
 

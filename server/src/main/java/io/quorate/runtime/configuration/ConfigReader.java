@@ -121,6 +121,8 @@ public final class ConfigReader {
         Timing timing = timing(section.isEnsemble());
         ServiceSettings service = ServiceSection.read(values, section.isEnsemble());
         ServerId id = self == null ? MyId.read(dataDir) : self;
+        SelfManagement selfManagement = SelfManagement.read(values, entries, id);
+        section = section.including(selfManagement.temporary());
         Member own = section.own(id);
         ClientAddress secure = ClientAddress.readSecure(values, port("secureClientPort"), own);
         Clients clients = clients(ClientAddress.read(values, port("clientPort"), own), secure, service);
@@ -140,6 +142,7 @@ public final class ConfigReader {
                 timing,
                 peers,
                 failover,
+                selfManagement,
                 clients,
                 TlsSection.ofClients(values, secure),
                 TlsSection.ofPeers(values),

@@ -58,6 +58,15 @@ public final class DynamicFiles {
         return files.read(files.entries(file), file, true);
     }
 
+    /// The members that the static file lists, whatever reconfigurations have made of them.
+    static EnsembleConfig listed(Map<String, String> entries) throws InvalidConfigException {
+        try {
+            return fromStaticFile(entries);
+        } catch (MalformedConfigException e) {
+            throw new InvalidConfigException(e);
+        }
+    }
+
     /// The file that reconfigurations rewrite: `file` itself, or the one in `reconfigDirectory`.
     static Path rewritten(Map<String, String> entries, Path file) {
         String directory = entries.getOrDefault(DIRECTORY, "");

@@ -12,6 +12,8 @@ import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.ServerLine;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,25 @@ final class EnsembleSection {
                 file == null || !values.flag("reconfigEnabled", false) ? null : DynamicFiles.rewritten(entries, file));
         section.checkMembers();
         return section;
+    }
+
+    /// A temporary voter that has left is missing from its own files. It starts as an observer, so that it has its
+    /// ports but no vote, and without a version, so that it adopts the ensemble's configuration and passes on none.
+    EnsembleSection including(@Nullable Member temporary) {
+        if (temporary == null || ensemble.member(temporary.server()) != null) {
+            return this;
+        }
+        SortedMap<ServerId, Member> members = new TreeMap<>(ensemble.members());
+        members.put(
+                temporary.server(),
+                new Member(
+                        temporary.server(),
+                        temporary.addresses(),
+                        Member.Role.OBSERVER,
+                        temporary.clientAddress(),
+                        temporary.secureClientAddress()));
+        EnsembleConfig joining = new EnsembleConfig(members, ensemble.groups(), 0);
+        return new EnsembleSection(values, joining, lastSeen, ensembleOfOneAllowed, rewritten);
     }
 
     boolean isEnsemble() {

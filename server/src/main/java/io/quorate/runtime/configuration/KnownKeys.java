@@ -15,7 +15,7 @@ final class KnownKeys {
             observer.election.DelayMs observer.reconnectDelayMs observerMasterPort dataDir dataLogDir clientPort clientPortAddress secureClientPort secureClientPortAddress tickTime
             minSessionTimeout maxSessionTimeout maxClientCnxns clientPortListenBacklog initLimit syncLimit
             connectToLearnerMasterLimit electionAlg peerType dynamicConfigFile standaloneEnabled reconfigEnabled reconfigDirectory
-            quorumListenOnAllIPs autopurge.snapRetainCount autopurge.purgeInterval oraclePath sslQuorum
+            permanentServers stopKeepsQuorum quorumListenOnAllIPs autopurge.snapRetainCount autopurge.purgeInterval oraclePath sslQuorum
             portUnification quorum.auth.enableSasl quorum.auth.serverRequireSasl quorum.auth.learnerRequireSasl
             multiAddress.enabled snapCount snapSizeLimitInKb snapshot.compression.method digest.enabled closeSessionTxn.enabled
             serializeLastProcessedZxid.enabled fastleader.minNotificationInterval

@@ -28,13 +28,24 @@ final class StoreContent {
     }
 
     static StoreContent read(KeyFile file) throws UnusableKeysException {
-        byte[] bytes = read(file.path(), "The store ");
+        byte[] bytes = file.form() == KeyFile.Form.PEM && Files.isDirectory(file.path())
+                ? readSecret(file.path())
+                : read(file.path(), "The store ");
         Path passwordPath = file.passwordPath();
         if (passwordPath == null) {
             return new StoreContent(file, bytes, Objects.requireNonNullElse(file.password(), ""));
         }
         String text = new String(read(passwordPath, "The password file "), StandardCharsets.UTF_8);
         return new StoreContent(file, bytes, text.endsWith("\n") ? text.substring(0, text.length() - 1) : text);
+    }
+
+    /// A TLS secret of Kubernetes is a directory with the key and the certificate in separate files.
+    private static byte[] readSecret(Path directory) throws UnusableKeysException {
+        byte[] key = read(directory.resolve("tls.key"), "The key ");
+        byte[] certificate = read(directory.resolve("tls.crt"), "The certificate ");
+        byte[] both = Arrays.copyOf(key, key.length + certificate.length);
+        System.arraycopy(certificate, 0, both, key.length, certificate.length);
+        return both;
     }
 
     private static byte[] read(Path path, String kind) throws UnusableKeysException {

@@ -1,0 +1,180 @@
+package io.quorate.runtime.membership;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.ServerId;
+import io.quorate.replica.Status;
+import io.quorate.runtime.configuration.SelfManagement;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.failover.StopVerdict;
+import io.quorate.runtime.lifecycle.FailureKind;
+import io.quorate.runtime.lifecycle.FatalErrorHandler;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The thread that carries out {@link SelfManagement}. While the server runs, it keeps the temporary voters up to date.
+/// When the server is asked to stop, the thread ends as soon as the ensemble can spare the server, which serves as
+/// usual until then.
+public final class MemberLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
+    private static final long RUNNING_POLL_MILLIS = 500;
+    private static final long STOPPING_POLL_MILLIS = 200;
+
+    private final LiveServerStats server;
+    private final Supplier<Collection<ServerId>> connectedPeers;
+    private final SelfManagement settings;
+    private final ServerId self;
+    private final TemporaryVoters temporaryVoters;
+    private final StopQueue queue;
+    private final CountDownLatch askedToStop = new CountDownLatch(1);
+
+    /// How long a stop waits for an election, or for a request to succeed.
+    private final long patienceNanos;
+
+    private long lastDecisionNanos;
+    private String lastWarning = "";
+
+    private MemberLifecycle(
+            ServerConfig config, LiveServerStats server, Supplier<Collection<ServerId>> connectedPeers) {
+        this.server = server;
+        this.connectedPeers = connectedPeers;
+        settings = config.selfManagement();
+        self = config.membership().self();
+        temporaryVoters = new TemporaryVoters(server, config);
+        queue = new StopQueue(server, self);
+        long initMillis = (long) config.timing().initLimitTicks() * config.timing().tickMillis();
+        patienceNanos = TimeUnit.MILLISECONDS.toNanos(initMillis);
+    }
+
+    /// Does nothing unless the configuration asks for it.
+    ///
+    /// @param connectedPeers supplies the servers that are connected to the election port
+    public static void start(
+            ServerConfig config,
+            LiveServerStats server,
+            Supplier<Collection<ServerId>> connectedPeers,
+            FatalErrorHandler fatalErrors,
+            ShutdownSequence shutdown) {
+        if (!config.selfManagement().isEnabled() || config.membership().standalone()) {
+            return;
+        }
+        MemberLifecycle lifecycle = new MemberLifecycle(config, server, connectedPeers);
+        Thread thread = fatalErrors.thread("membership", FailureKind.UNEXPECTED, lifecycle::run);
+        thread.start();
+        shutdown.add(() -> {
+            lifecycle.askedToStop.countDown();
+            thread.join();
+        });
+    }
+
+    private void run() {
+        try {
+            while (!askedToStop.await(RUNNING_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                maintain(server.status());
+            }
+            lastDecisionNanos = System.nanoTime();
+            while (!prepareToStop(server.status())) {
+                TimeUnit.MILLISECONDS.sleep(STOPPING_POLL_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            queue.close();
+        }
+    }
+
+    private void maintain(Status now) {
+        try {
+            temporaryVoters.removeAbsent(now);
+            if (now.serving()) {
+                temporaryVoters.join(now);
+                queue.deleteFormerEntries();
+            }
+        } catch (IOException e) {
+            onFailure(e);
+        }
+    }
+
+    /// Returns whether the server may stop now.
+    private boolean prepareToStop(Status now) {
+        if (!now.config().isVoter(self)) {
+            return true;
+        }
+        boolean isOverdue = System.nanoTime() - lastDecisionNanos >= patienceNanos;
+        if (!now.serving() || now.inSync().isEmpty()) {
+            List<ServerId> reachable = new ArrayList<>(connectedPeers.get());
+            reachable.addAll(now.inSync());
+            reachable.add(self);
+            // An election may be running. If none can succeed, there is no quorum to keep.
+            return isOverdue || !(now.serving() || now.config().isQuorum(reachable));
+        }
+        try {
+            return takeTurn(now);
+        } catch (IOException e) {
+            onFailure(e);
+            // Without a session, the status is all that is known.
+            StopVerdict.Answer answer =
+                    StopVerdict.of(now.config(), now.inSync(), self).answer();
+            return isOverdue && (!settings.stopKeepsQuorum() || answer != StopVerdict.Answer.NO);
+        }
+    }
+
+    private boolean takeTurn(Status before) throws IOException {
+        List<ServerId> stopping = queue.enterAndRead();
+        // A server whose znode has just expired must not count as in sync.
+        Status now = server.status();
+        if (now.inSync().isEmpty() || !now.config().equals(before.config())) {
+            return false;
+        }
+        return switch (StopDecision.of(now.config(), now.inSync(), stopping, self, settings.temporary() != null)) {
+            case STOP -> true;
+            case LEAVE -> {
+                temporaryVoters.leave(now);
+                yield true;
+            }
+            case WAIT -> {
+                lastDecisionNanos = System.nanoTime();
+                if (settings.stopKeepsQuorum()) {
+                    explainWait(now, stopping);
+                    temporaryVoters.removeAbsent(now);
+                }
+                yield !settings.stopKeepsQuorum();
+            }
+        };
+    }
+
+    private void explainWait(Status now, List<ServerId> stopping) {
+        List<ServerId> earlier = stopping.subList(0, stopping.indexOf(self));
+        String missing = now.config().voterIds().stream()
+                .filter(voter -> earlier.contains(voter) || !now.inSync().contains(voter))
+                .map(voter -> "server " + voter)
+                .collect(Collectors.joining(", "));
+        warnOnce("Waiting to stop: the quorum needs this server. Down or stopping: " + missing);
+    }
+
+    private void onFailure(IOException failure) {
+        boolean isRace = failure instanceof OwnSession.RejectedException rejected
+                && Stream.of(ErrorCode.RECONFIG_IN_PROGRESS, ErrorCode.BAD_VERSION, ErrorCode.NO_NODE)
+                        .anyMatch(rejected::is);
+        if (!isRace) {
+            warnOnce("A request to join, leave or stop has failed, and is retried: " + failure.getMessage());
+        }
+    }
+
+    private void warnOnce(String warning) {
+        if (!warning.equals(lastWarning)) {
+            lastWarning = warning;
+            LOG.warn("{}", warning);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.runtime.membership;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Status;
+import io.quorate.runtime.configuration.SelfManagement;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.zab.quorum.Member;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Adds and removes the voters that are not in `permanentServers`, one per reconfiguration. No such change lowers the
+/// number of further failures that the ensemble tolerates. Nothing changes while there are weights, as after a
+/// recovery.
+final class TemporaryVoters {
+    private static final Logger LOG = LoggerFactory.getLogger(TemporaryVoters.class);
+
+    /// Times `initLimit`: enough for a restart after a crash.
+    private static final int ABSENCE_LIMITS = 3;
+
+    private final LiveServerStats server;
+    private final SelfManagement settings;
+    private final ServerId self;
+    private final long maxAbsenceNanos;
+
+    /// When this server, as the leader, first saw each of them out of sync.
+    private final Map<ServerId, Long> absentSinceNanos = new HashMap<>();
+
+    TemporaryVoters(LiveServerStats server, ServerConfig config) {
+        this.server = server;
+        settings = config.selfManagement();
+        self = config.membership().self();
+        long initMillis = (long) config.timing().initLimitTicks() * config.timing().tickMillis();
+        maxAbsenceNanos = TimeUnit.MILLISECONDS.toNanos(ABSENCE_LIMITS * initMillis);
+    }
+
+    /// Makes this server a voter, if it is a temporary one and has the leader's history.
+    void join(Status now) throws IOException {
+        Member own = settings.temporary();
+        if (own != null
+                && now.serving()
+                && !now.config().isVoter(self)
+                && now.config().groups() == null) {
+            String line = "server." + self + "=" + own.specification();
+            OwnSession.send(server, new Request.Reconfig(line, null, null, now.config().version()));
+            LOG.info("Joined the ensemble as a voter");
+        }
+    }
+
+    void leave(Status now) throws IOException {
+        remove(self, now);
+        LOG.info("Left the ensemble until the next start");
+    }
+
+    /// On the leader: removes a temporary voter that has ended without leaving.
+    void removeAbsent(Status now) throws IOException {
+        boolean leads = now.state() == ServerState.LEADING
+                && !now.inSync().isEmpty()
+                && now.config().groups() == null;
+        List<ServerId> absent = now.config().voterIds().stream()
+                .filter(voter -> leads && settings.isTemporary(voter))
+                .filter(voter -> !now.inSync().contains(voter))
+                .toList();
+        absentSinceNanos.keySet().retainAll(absent);
+        long nowNanos = System.nanoTime();
+        for (ServerId voter : absent) {
+            if (nowNanos - absentSinceNanos.computeIfAbsent(voter, ignored -> nowNanos) >= maxAbsenceNanos) {
+                remove(voter, now);
+                LOG.warn(
+                        "Removed server {} from the ensemble: it has not been in sync for {} s, and is not in"
+                                + " permanentServers. It joins again when it is back",
+                        voter,
+                        TimeUnit.NANOSECONDS.toSeconds(maxAbsenceNanos));
+                return;
+            }
+        }
+    }
+
+    /// Fails if the members are no longer those on which the decision was based.
+    private void remove(ServerId voter, Status now) throws IOException {
+        OwnSession.send(server, new Request.Reconfig(null, voter.toString(), null, now.config().version()));
+    }
+}

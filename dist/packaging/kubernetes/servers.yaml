@@ -1,3 +1,17 @@
+# Generated from the Helm chart (5b4c3b08102c).
+# Only one server may be evicted at a time, so that a quorum remains.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: quorate
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -23,16 +37,16 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # A leader hands over and connections close within seconds. The rest is for finishing a snapshot.
-      terminationGracePeriodSeconds: 30
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
+      # A server stops within seconds, unless the quorum needs it: then it serves until the missing one is back.
+      terminationGracePeriodSeconds: 86400
       affinity:
         podAntiAffinity:
           # Two servers on one machine would fail together.
@@ -50,7 +64,19 @@ spec:
                     app.kubernetes.io/name: quorate
       containers:
         - name: server
-          image: quorate
+          image: "quorate:latest"
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 500m
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           env:
             - name: ZOO_MY_ID
               valueFrom:
@@ -74,6 +100,7 @@ spec:
               port: admin
             periodSeconds: 2
             failureThreshold: 300
+            terminationGracePeriodSeconds: 30
           livenessProbe:
             httpGet:
               path: /live
@@ -81,39 +108,27 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
+            terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet:
               path: /ready
               port: admin
             periodSeconds: 2
             timeoutSeconds: 5
-          resources:
-            # The heap takes 60 % of the limit. No CPU limit: a throttled server drops out of the quorum.
-            requests:
-              cpu: 500m
-              memory: 1Gi
-            limits:
-              memory: 1Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: data
               mountPath: /data
+            # Not an emptyDir, with which `kubectl drain` refuses to evict the pod.
+            - name: data
+              mountPath: /tmp
+              subPath: tmp
             - name: configuration
               mountPath: /conf
               readOnly: true
-            - name: temporary
-              mountPath: /tmp
       volumes:
         - name: configuration
           configMap:
             name: quorate
-        - name: temporary
-          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -123,16 +138,3 @@ spec:
         resources:
           requests:
             storage: 10Gi
----
-# Only one server may be evicted at a time, so that a quorum remains.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: quorate

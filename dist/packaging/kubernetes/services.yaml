@@ -1,3 +1,4 @@
+# Generated from the Helm chart (280b6bbd744c).
 # Where clients connect: to any server that can serve them.
 apiVersion: v1
 kind: Service

@@ -8,6 +8,12 @@
       <outputDirectory></outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <!-- In a checkout, the chart has a link to it. -->
+    <file>
+      <source>src/main/monitoring/alerts.yml</source>
+      <outputDirectory>packaging/helm/quorate/files</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
     <!-- Sourced by the others, never run. -->
     <file>
       <source>src/main/bin/java.sh</source>
@@ -69,7 +75,11 @@
         <include>packaging/Dockerfile</include>
         <include>packaging/quorate.service</include>
         <include>packaging/kubernetes/**</include>
+        <include>packaging/helm/quorate/**</include>
       </includes>
+      <excludes>
+        <exclude>packaging/helm/quorate/files/alerts.yml</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -16,12 +16,16 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.quorate.runtime.Version;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,9 +36,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The manifests are valid, and consistent with each other and with the server's configuration.
+/// The manifests are valid, and consistent with each other, with the chart and with the server's configuration.
 final class KubernetesTest {
     private static final Path FOLDER = Path.of("../../dist/packaging/kubernetes");
+    private static final Path CHART = Path.of("../../dist/packaging/helm/quorate");
+    private static final List<String> CHART_SOURCES = List.of(
+            "values.yaml",
+            "templates/_helpers.tpl",
+            "templates/_zoo.cfg.tpl",
+            "templates/servers.yaml",
+            "templates/services.yaml");
 
     private final List<HasMetadata> all = new ArrayList<>();
     private JsonNode kustomization;
@@ -120,6 +131,58 @@ final class KubernetesTest {
     }
 
     @Test
+    void theManifestsWereWrittenFromTheChartAsItIs() throws Exception {
+        for (String name : List.of("servers.yaml", "services.yaml", "zoo.cfg")) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (String source : CHART_SOURCES) {
+                digest.update(Files.readAllBytes(CHART.resolve(source)));
+            }
+            String[] firstLineAndRest = Files.readString(FOLDER.resolve(name)).split("\n", 2);
+            digest.update(firstLineAndRest[1].getBytes(StandardCharsets.UTF_8));
+            assertThat(firstLineAndRest[0])
+                    .as("%s: change the chart, and run dist/packaging/helm/write-manifests", name)
+                    .contains(HexFormat.of().formatHex(digest.digest(), 0, 6));
+        }
+    }
+
+    @Test
+    void theChartHasTheAlertRulesAndTheVersionOfTheBuild() throws IOException {
+        assertThat(CHART.resolve("files/alerts.yml").toRealPath())
+                .isEqualTo(Path.of("../../dist/src/main/monitoring/alerts.yml").toRealPath());
+        JsonNode chart = Manifests.YAML.readTree(Files.readString(CHART.resolve("Chart.yaml")));
+        assertThat(List.of(chart.get("version").asText(), chart.get("appVersion").asText()))
+                .containsOnly(Version.current().number());
+    }
+
+    /// Kubernetes rejects a change of these fields, so they stay as release 0.2.0 has them.
+    @Test
+    void theManifestsCanBeAppliedOverAnEarlierInstallation() {
+        var spec = servers().getSpec();
+        assertThat(servers().getMetadata().getName()).isEqualTo("quorate");
+        assertThat(spec.getServiceName()).isEqualTo("quorate-servers");
+        assertThat(spec.getPodManagementPolicy()).isEqualTo("Parallel");
+        assertThat(Manifests.YAML.<JsonNode>valueToTree(spec.getSelector()))
+                .hasToString("{\"matchLabels\":{\"app.kubernetes.io/name\":\"quorate\"}}");
+        assertThat(spec.getVolumeClaimTemplates()).singleElement().satisfies(claim -> {
+            assertThat(Manifests.YAML.<JsonNode>valueToTree(claim.getMetadata()))
+                    .hasToString("{\"name\":\"data\"}");
+            assertThat(Manifests.YAML.<JsonNode>valueToTree(claim.getSpec()))
+                    .hasToString("{\"accessModes\":[\"ReadWriteOnce\"],"
+                            + "\"resources\":{\"requests\":{\"storage\":\"10Gi\"}}}");
+        });
+    }
+
+    @Test
+    void aDrainNeedsNoOptionAndAPodMayWaitForTheQuorum() throws IOException {
+        assertThat(pod().getVolumes()).extracting(Volume::getEmptyDir).containsOnlyNulls();
+        assertThat(Files.readAllLines(FOLDER.resolve("zoo.cfg"))).contains("stopKeepsQuorum=true");
+        assertThat(pod().getTerminationGracePeriodSeconds()).isGreaterThan(3600);
+        // A server that hangs must not get that time.
+        assertThat(container().getLivenessProbe().getTerminationGracePeriodSeconds())
+                .isLessThan(60);
+    }
+
+    @Test
     void whatIsMountedExists() {
         List<String> volumes = Stream.concat(
                         pod().getVolumes().stream().map(Volume::getName),
@@ -128,7 +191,7 @@ final class KubernetesTest {
                 .toList();
         assertThat(container().getVolumeMounts())
                 .extracting(VolumeMount::getName)
-                .containsExactlyInAnyOrderElementsOf(volumes);
+                .hasSameElementsAs(volumes);
         JsonNode generated = kustomization.get("configMapGenerator").get(0);
         assertThat(pod().getVolumes())
                 .filteredOn(volume -> volume.getConfigMap() != null)

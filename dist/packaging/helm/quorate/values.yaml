@@ -1,0 +1,82 @@
+# docs/kubernetes.md in the archive explains how to upgrade, scale, back up and restore.
+
+# 3 or 5 servers. You can change it while the ensemble runs.
+replicas: 3
+
+# The name of the client service, and the prefix of all other names. Default: the name of the release, followed by
+# "-quorate" unless it contains that.
+fullnameOverride: ""
+
+image:
+  repository: quorate
+  # Default: the version of the chart.
+  tag: ""
+  pullPolicy: ""
+  # Names of secrets.
+  pullSecrets: []
+
+# More keys of zoo.cfg, such as `maxClientCnxns: 200`. A change restarts the servers, one at a time.
+config: {}
+
+# More environment variables, such as `SERVER_JVMFLAGS: -Dzookeeper.extendedTypesEnabled=true`.
+env: {}
+
+# The heap takes 60 % of the memory limit. No CPU limit: a throttled server drops out of the quorum.
+resources:
+  requests:
+    cpu: 500m
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+
+# The volume of each server. Kubernetes does not let you change these values later.
+storage:
+  size: 10Gi
+  className: ""
+
+# Two servers on one node would fail together. With false, they share a node if there are too few.
+oneServerPerNode: true
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+
+# Set the three numbers to null where the platform assigns them, as OpenShift does.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+# Existing secrets with tls.key, tls.crt and ca.crt. Choose at installation; renewals need no restart.
+tls:
+  # Clients connect to port 2281 with TLS and a certificate, and port 2181 is closed.
+  clientSecret: ""
+  # Servers and backups connect to each other with TLS.
+  quorumSecret: ""
+
+networkPolicy:
+  # Only servers and backups reach the ports between servers.
+  enabled: false
+  # Who reaches the client port and the metrics port, as in `from` of a NetworkPolicy. Default: pods of this namespace.
+  clients:
+    - podSelector: {}
+  metrics:
+    - podSelector: {}
+
+# For the Prometheus Operator.
+monitoring:
+  podMonitor: false
+  # The rules cover all ensembles that a Prometheus scrapes, so enable them in one release only.
+  alertRules: false
+  # The labels by which your Prometheus selects both objects.
+  labels: {}
+
+backup:
+  # An existing PersistentVolumeClaim. Without one, there are no backups.
+  claim: ""
+  schedule: "17 * * * *"
+  # Suspends the schedule, and starts a pod with the volume, in which you verify, restore or delete backups.
+  maintenance: false

@@ -99,6 +99,7 @@
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
+    <deploy-plugin.version>3.1.4</deploy-plugin.version>
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <invoker-plugin.version>3.10.1</invoker-plugin.version>
@@ -106,6 +107,7 @@
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
     <antrun-plugin.version>3.1.0</antrun-plugin.version>
+    <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -582,6 +584,28 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `./quorate release`, together with `api`. It deploys into a directory. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>${source-plugin.version}</version>
+            <configuration>
+              <!-- Also for the test kit's server, which has no API. -->
+              <skipSource>false</skipSource>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>${deploy-plugin.version}</version>
           </plugin>
         </plugins>
       </build>

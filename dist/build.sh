@@ -11,6 +11,10 @@ die() {
   exit 1
 }
 
+project_version() {
+  sed -n 's#^  <version>\(.*\)</version>#\1#p' "$root/pom.xml"
+}
+
 as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }

@@ -7,6 +7,7 @@ have() { command -v "$1" >/dev/null 2>&1; }
 # Kerberos server, a browser and Prometheus.
 missing_packages() {
   have shellcheck || echo shellcheck
+  have git || echo git
   have ps || echo procps
   have curl || echo curl
   have openssl || echo openssl

@@ -26,12 +26,19 @@ final class PackagesTest {
     final Testbed testbed = new Testbed();
 
     private Path packaged(String kind) throws IOException {
+        return packaged(kind, testbed.directory(), "");
+    }
+
+    /// @param setting commands of the shell that run first
+    private Path packaged(String kind, Path directory, String setting) throws IOException {
         Path built = Archive.file();
-        Path archive = Files.copy(built, testbed.directory().resolve(built.getFileName()));
-        return Path.of(Command.of(Path.of("../../dist/packages").toRealPath().toString(), kind, archive.toString())
-                // The jars are compressed already, and xz would take most of the time.
+        Path archive = Files.copy(built, Files.createDirectories(directory).resolve(built.getFileName()));
+        String script = Path.of("../../dist/packages").toRealPath().toString();
+        return Path.of(Command.of("bash", "-c", setting + "\nexec \"$@\"", "bash", script, kind, archive.toString())
+                // The jars are compressed already, and compressing would take most of the time.
                 .with("DPKG_DEB_COMPRESSOR_TYPE", "none")
-                .in(testbed.directory())
+                .with("SOURCE_DATE_EPOCH", "1700000000")
+                .in(directory)
                 .run()
                 .succeeded()
                 .strip());
@@ -76,7 +83,30 @@ final class PackagesTest {
                         .run()
                         .succeeded())
                 .contains(home + "/runtime/bin/java");
+        assertThat(home.resolve("runtime/legal/java.base/LICENSE")).isNotEmptyFile();
         assertServes(home.resolve("bin"), home.resolve("conf"));
+    }
+
+    @Test
+    void theDebianPackageIsReproducible() throws IOException {
+        assertReproducible("deb");
+    }
+
+    @Test
+    @Tag("long")
+    void packagesWithJavaAreReproducible() throws IOException {
+        assertReproducible("java");
+        assertReproducible("deb-with-java");
+    }
+
+    private void assertReproducible(String kind) throws IOException {
+        Path directory = testbed.directory().resolve(kind);
+        Path first = packaged(kind, directory.resolve("first"), "umask 022");
+        Path second = packaged(
+                kind, directory.resolve("another one"), "umask 077; chmod g+s .; export TZ=Asia/Tokyo TMPDIR=$PWD");
+        assertThat(Files.mismatch(first, second))
+                .as("the first byte that differs")
+                .isEqualTo(-1);
     }
 
     @Test
@@ -102,6 +132,7 @@ final class PackagesTest {
         assertThat(root.resolve("usr/lib/systemd/system/quorate.service")).exists();
         assertThat(root.resolve("etc/quorate/zoo.cfg")).content().contains("dataDir=/var/lib/quorate");
         assertThat(root.resolve("var/lib/quorate")).isDirectory();
+        assertThat(root.resolve("usr/share/doc/quorate/NOTICE")).isNotEmptyFile();
         for (String file : List.of("alerts.yml", "dashboard.json", "prometheus.yml")) {
             assertThat(root.resolve("usr/share/quorate/monitoring").resolve(file))
                     .isNotEmptyFile();

@@ -87,7 +87,9 @@ final class ExamplesTest {
                         .orElseThrow()
                         .toFile())) {
             assertThat(jar.stream().map(JarEntry::getName))
-                    .allMatch(name -> name.matches("META-INF/(|MANIFEST.MF|(maven|quorate-test-server)/.*)"));
+                    .contains("META-INF/LICENSE", "META-INF/NOTICE")
+                    .allMatch(name ->
+                            name.matches("META-INF/(|MANIFEST.MF|LICENSE|NOTICE|(maven|quorate-test-server)/.*)"));
         }
         assertThatThrownBy(() -> Class.forName("io.quorate.tree.Tree")).isInstanceOf(ClassNotFoundException.class);
     }

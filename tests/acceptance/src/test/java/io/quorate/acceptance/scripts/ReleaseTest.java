@@ -1,0 +1,90 @@
+package io.quorate.acceptance.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// What `./quorate release` refuses, in a repository that has only its scripts and the files with versions.
+final class ReleaseTest {
+    private static final String CHART = "dist/packaging/helm/quorate/Chart.yaml";
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    private Path root() {
+        return testbed.directory().resolve("a checkout");
+    }
+
+    @BeforeEach
+    void createCheckout() throws IOException {
+        Files.createDirectories(root().resolve("dist/src/main/bin"));
+        Files.createDirectories(root().resolve(CHART).getParent());
+        for (String file :
+                List.of("quorate", "dist/build.sh", "dist/pack.sh", "dist/release", "dist/src/main/bin/java.sh")) {
+            Files.copy(Archive.CHECKOUT.resolve(file), root().resolve(file));
+        }
+        Files.writeString(root().resolve("pom.xml"), "<project>\n  <version>1.2.3</version>\n</project>\n");
+        Files.writeString(root().resolve(CHART), "version: 1.2.3\nappVersion: \"1.2.3\"\n");
+        Files.writeString(root().resolve("CHANGELOG.md"), "# Changes\n\n## 1.2.3 (unreleased)\n");
+    }
+
+    /// Runs a line of the shell in the checkout, without the user's settings of Git.
+    private Outcome run(String line) {
+        return Command.of("bash", "-ec", "unset \"${!GIT_@}\"; cd \"$0\"; " + line, root().toString())
+                .with("HOME", testbed.directory().toString())
+                .with("XDG_CONFIG_HOME", "")
+                .in(testbed.directory())
+                .run();
+    }
+
+    private void commit() {
+        String _ = run("git init -q; git add .; git -c user.name=a -c user.email=a@b commit -q --allow-empty -m a")
+                .succeeded();
+    }
+
+    private String refusal(String options) {
+        Outcome outcome = run("./quorate release " + options);
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(root().resolve("target")).doesNotExist();
+        return outcome.err();
+    }
+
+    @Test
+    void onlyACommitIsReleased() throws IOException {
+        assertThat(refusal("")).contains("is not a Git checkout");
+        commit();
+        Files.writeString(root().resolve("CHANGELOG.md"), "changed");
+        assertThat(refusal("")).contains("Commit or stash the changes");
+    }
+
+    @Test
+    void tagPomChartAndChangelogMustAgree() throws IOException {
+        commit();
+        assertThat(refusal("--tag v1.2.4")).contains("The tag is v1.2.4, but pom.xml has the version 1.2.3");
+        assertThat(refusal("--tag v1.2.3")).contains("There is no tag v1.2.3");
+        String _ = run("git tag v1.2.3").succeeded();
+        assertThat(refusal("--tag v1.2.3")).contains("CHANGELOG.md begins with '## 1.2.3 (unreleased)'");
+        commit();
+        assertThat(refusal("--tag v1.2.3")).contains("Run: git checkout v1.2.3");
+        Files.writeString(root().resolve(CHART), "version: 1.2.3\nappVersion: 1.2.2\n");
+        commit();
+        assertThat(refusal("")).contains("The chart's appVersion is 1.2.2, but pom.xml has 1.2.3");
+    }
+
+    @Test
+    void wrongOptionsAreExplained() {
+        assertThat(refusal("--all")).contains("takes --tag TAG and --no-image, but not --all");
+        assertThat(refusal("--tag")).contains("such as v1.2.3");
+        assertThat(run("./quorate release --help").succeeded()).startsWith("quorate release ");
+    }
+}

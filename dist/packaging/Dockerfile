@@ -1,10 +1,14 @@
 # docker build -t quorate -f Dockerfile .    beside an unpacked distribution with its own Java, in quorate/
 FROM debian:stable-slim
 
-# For the health checks and scripts that were written for other images.
-RUN apt-get update \
- && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-      ca-certificates curl netcat-openbsd openssl procps wget \
+# For the health checks and scripts that were written for other images. The server needs none of them, so a build without
+# access to Debian's packages continues, unless TOOLS=required.
+ARG TOOLS=optional
+RUN if ! (apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      ca-certificates curl netcat-openbsd openssl procps wget); then \
+      [ "$TOOLS" != required ] || exit 1; \
+      echo "WARNING: this image has no curl, openssl, ps or wget, and only a script in place of nc." >&2; \
+    fi \
  && rm -rf /var/lib/apt/lists/* /var/log/* /var/cache/apt/* /var/cache/ldconfig/* /var/cache/debconf/*-old /var/lib/dpkg/*-old
 
 COPY quorate /opt/quorate
@@ -20,7 +24,7 @@ RUN set -e; scripts=/opt/quorate/packaging/container; \
     mkdir -p /opt/bitnami/scripts/zookeeper /opt/bitnami/zookeeper /etc/confluent/docker; \
     install -d -o 1000 -g 0 -m 770 /data /datalog /logs; \
     install -d -o 1000 -g 0 -m 775 /conf /etc/kafka /var/lib/zookeeper /var/lib/zookeeper/data /var/lib/zookeeper/log; \
-    install -d -o 1001 -g 0 -m 775 /bitnami /bitnami/zookeeper /bitnami/zookeeper/data \
+    install -d -o 1000 -g 0 -m 775 /bitnami /bitnami/zookeeper /bitnami/zookeeper/data \
       /opt/bitnami/zookeeper/conf /opt/bitnami/zookeeper/logs; \
     for path in /docker-entrypoint.sh /entrypoint.sh /run.sh /opt/bitnami/scripts/zookeeper/entrypoint.sh \
       /opt/bitnami/scripts/zookeeper/setup.sh /opt/bitnami/scripts/zookeeper/run.sh /etc/confluent/docker/run \
@@ -29,6 +33,7 @@ RUN set -e; scripts=/opt/quorate/packaging/container; \
     done; \
     ln -s $scripts/bitnami-healthcheck /opt/bitnami/scripts/zookeeper/healthcheck.sh; \
     ln -s /opt/quorate/bin /opt/bitnami/zookeeper/bin; \
+    command -v nc >/dev/null || ln -s $scripts/nc /usr/bin/nc; \
     ln -s $scripts/cub /usr/local/bin/cub; \
     ln -s $scripts/zookeeper-shell /usr/bin/zookeeper-shell; \
     echo ". $scripts/find-config.sh" >/conf/zookeeper-env.sh; \
@@ -38,16 +43,16 @@ RUN set -e; scripts=/opt/quorate/packaging/container; \
 ENV ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_LOG_DIR=/data/logs ZK_SERVER_HEAP=60% JMXDISABLE=by-default \
     JAVA_HOME=/opt/quorate/runtime PATH=/opt/quorate/bin:/opt/quorate/runtime/bin:$PATH
 
-# Before a RUN, or Buildah takes USER from its cache when this changes.
-ARG START_AS=0
+# With 0, as in a release, the entry point gives the volumes to the server's user and becomes that user. Numeric, so
+# that runAsNonRoot can be verified. Before a RUN, or Buildah takes USER from its cache when this changes.
+ARG START_AS=1000
 # The AOT caches fit only these paths, and jars with these times. They differ between two builds, so they come last.
 RUN quorate rehearse && chmod a+r /opt/quorate/lib/*.aot && rm -rf /tmp/*
 
-ENV QUORATE_LEAVE_ROOT=/opt/quorate/packaging/container/as-server-user
+ENV QUORATE_STARTS_AS=$START_AS QUORATE_LEAVE_ROOT=/opt/quorate/packaging/container/as-server-user
 # Not the directories of the other two images: a volume there would hide one that is mounted at /var/lib/zookeeper.
 VOLUME /data /datalog /conf /logs
 WORKDIR /opt/quorate
-# As root, the entry point gives the volumes to the server's user and becomes that user.
 USER $START_AS
 # The other ports are open only in an ensemble, or if the configuration asks for them.
 EXPOSE 2181

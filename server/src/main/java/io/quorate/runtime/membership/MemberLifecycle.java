@@ -52,7 +52,8 @@ public final class MemberLifecycle {
         self = config.membership().self();
         temporaryVoters = new TemporaryVoters(server, config);
         queue = new StopQueue(server, self);
-        long initMillis = (long) config.timing().initLimitTicks() * config.timing().tickMillis();
+        long initMillis =
+                (long) config.timing().initLimitTicks() * config.timing().tickMillis();
         patienceNanos = TimeUnit.MILLISECONDS.toNanos(initMillis);
     }
 

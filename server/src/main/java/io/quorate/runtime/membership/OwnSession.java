@@ -79,7 +79,8 @@ final class OwnSession implements AutoCloseable {
     }
 
     Response call(Request request) throws IOException {
-        return ClientCodec.readResponse(request.op(), exchange(++lastXid, request).body());
+        return ClientCodec.readResponse(
+                request.op(), exchange(++lastXid, request).body());
     }
 
     private void end() {

@@ -44,8 +44,8 @@ final class StopQueue implements AutoCloseable {
                 current = OwnSession.open(server);
                 session = current;
                 String path = ZnodePath.child(PARENT, "stopping-" + self + "-");
-                current.call(
-                        new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.READ_ONLY), EPHEMERAL_SEQUENTIAL, 0));
+                current.call(new Request.Create(
+                        OpCode.CREATE, path, new byte[0], List.copyOf(Acl.READ_ONLY), EPHEMERAL_SEQUENTIAL, 0));
             }
             var children = (Response.Names) current.call(new Request.Watchable(OpCode.GET_CHILDREN, PARENT, false));
             return order(children.names(), self);

@@ -37,7 +37,8 @@ final class TemporaryVoters {
         this.server = server;
         settings = config.selfManagement();
         self = config.membership().self();
-        long initMillis = (long) config.timing().initLimitTicks() * config.timing().tickMillis();
+        long initMillis =
+                (long) config.timing().initLimitTicks() * config.timing().tickMillis();
         maxAbsenceNanos = TimeUnit.MILLISECONDS.toNanos(ABSENCE_LIMITS * initMillis);
     }
 
@@ -49,7 +50,8 @@ final class TemporaryVoters {
                 && !now.config().isVoter(self)
                 && now.config().groups() == null) {
             String line = "server." + self + "=" + own.specification();
-            OwnSession.send(server, new Request.Reconfig(line, null, null, now.config().version()));
+            OwnSession.send(
+                    server, new Request.Reconfig(line, null, null, now.config().version()));
             LOG.info("Joined the ensemble as a voter");
         }
     }
@@ -85,6 +87,8 @@ final class TemporaryVoters {
 
     /// Fails if the members are no longer those on which the decision was based.
     private void remove(ServerId voter, Status now) throws IOException {
-        OwnSession.send(server, new Request.Reconfig(null, voter.toString(), null, now.config().version()));
+        OwnSession.send(
+                server,
+                new Request.Reconfig(null, voter.toString(), null, now.config().version()));
     }
 }

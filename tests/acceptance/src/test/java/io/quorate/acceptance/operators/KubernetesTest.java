@@ -150,7 +150,8 @@ final class KubernetesTest {
         assertThat(CHART.resolve("files/alerts.yml").toRealPath())
                 .isEqualTo(Path.of("../../dist/src/main/monitoring/alerts.yml").toRealPath());
         JsonNode chart = Manifests.YAML.readTree(Files.readString(CHART.resolve("Chart.yaml")));
-        assertThat(List.of(chart.get("version").asText(), chart.get("appVersion").asText()))
+        assertThat(List.of(
+                        chart.get("version").asText(), chart.get("appVersion").asText()))
                 .containsOnly(Version.current().number());
     }
 

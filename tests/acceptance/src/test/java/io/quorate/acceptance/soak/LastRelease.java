@@ -53,7 +53,8 @@ record LastRelease(String version, String commit) {
         // Outside the checkout, whose Maven settings would apply.
         Path source = Files.createTempDirectory("quorate_release");
         try {
-            Command.Outcome built = Command.of("bash", "-c", BUILD, "bash", Archive.CHECKOUT.toString(), commit, unpacked.toString())
+            Command.Outcome built = Command.of(
+                            "bash", "-c", BUILD, "bash", Archive.CHECKOUT.toString(), commit, unpacked.toString())
                     .onTestJdk()
                     .in(source)
                     .run();

@@ -1,12 +1,14 @@
 # docker build -t quorate -f Dockerfile .    beside an unpacked distribution with its own Java, in quorate/
 FROM debian:stable-slim
 
-# For the health checks and scripts that were written for other images. The server needs none of them, so a build without
-# access to Debian's packages continues, unless TOOLS=required.
-ARG TOOLS=optional
+# The server runs without the programs of the next step and without the caches of the last. So a build that has no
+# network only warns, unless STRICT=true.
+ARG STRICT=false
+
+# For the health checks and scripts that were written for other images.
 RUN if ! (apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       ca-certificates curl netcat-openbsd openssl procps wget); then \
-      [ "$TOOLS" != required ] || exit 1; \
+      [ "$STRICT" != true ] || exit 1; \
       echo "WARNING: this image has no curl, openssl, ps or wget, and only a script in place of nc." >&2; \
     fi \
  && rm -rf /var/lib/apt/lists/* /var/log/* /var/cache/apt/* /var/cache/ldconfig/* /var/cache/debconf/*-old /var/lib/dpkg/*-old
@@ -47,7 +49,11 @@ ENV ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_LOG_DIR=/data/logs
 # that runAsNonRoot can be verified. Before a RUN, or Buildah takes USER from its cache when this changes.
 ARG START_AS=1000
 # The AOT caches fit only these paths, and jars with these times. They differ between two builds, so they come last.
-RUN quorate rehearse && chmod a+r /opt/quorate/lib/*.aot && rm -rf /tmp/*
+RUN if quorate rehearse; then chmod a+r /opt/quorate/lib/*.aot; else \
+      [ "$STRICT" != true ] || exit 1; \
+      echo "WARNING: this image has no AOT caches. Writing them needs a loopback interface." >&2; \
+    fi \
+ && rm -rf /tmp/*
 
 ENV QUORATE_STARTS_AS=$START_AS QUORATE_LEAVE_ROOT=/opt/quorate/packaging/container/as-server-user
 # Not the directories of the other two images: a volume there would hide one that is mounted at /var/lib/zookeeper.

@@ -228,7 +228,8 @@ public final class ElectionPort implements AutoCloseable {
                         .dialBack(from.addresses().stream()
                                 .map(ElectionPort::parsed)
                                 .toList());
-            } else {
+            } else if (!members.isEmpty()) {
+                // A starting server listens before it has the members, and dials them then.
                 warnings.warn("Server {} at {} is not in the configuration", peer, channel.remoteAddress());
             }
             return null;

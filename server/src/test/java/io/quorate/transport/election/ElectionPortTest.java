@@ -4,6 +4,7 @@ import static io.quorate.transport.RawPeer.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.CapturedLog;
 import io.quorate.Loopback;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionCodec;
@@ -13,6 +14,7 @@ import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.RawClient;
 import io.quorate.transport.RawPeer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -237,6 +239,24 @@ final class ElectionPortTest {
                 assertThat(second.readNotification()).isEqualTo(notification(5));
             }
         }
+    }
+
+    @Test
+    void aPeerIsReportedAsUnknownOnlyOnceTheMembersAreSet() throws Exception {
+        ElectionPort two = open(2);
+        int port = two.start();
+        Runnable hello = () -> {
+            try (RawPeer one = new RawPeer(port)) {
+                one.send(RawPeer.hello(1, "127.0.0.1:3888"));
+                assertThat(one.isClosed()).isTrue();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        assertThat(CapturedLog.of(ElectionPort.class, hello)).noneMatch(line -> line.contains("not in the configuration"));
+
+        members(two, 3, Loopback.vacant());
+        assertThat(CapturedLog.of(ElectionPort.class, hello)).anyMatch(line -> line.contains("not in the configuration"));
     }
 
     @Test

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// An operator restores an older snapshot, on a standalone server and in an ensemble.
 class RestorationTest {
@@ -140,6 +143,29 @@ class RestorationTest {
         }
         connect(writer, 1);
         assertThat(writer.expired).isOne();
+    }
+
+    /// A lock's fencing token is a zxid, so it must not fall when an ensemble is replaced.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void zxidsContinueAfterThoseOfALaterEpochInTheSnapshot(boolean allCrash) {
+        ensemble = new TestEnsemble(3, new Random(5));
+        ensemble.startServing();
+        TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
+        Zxid newest = Zxid.of(9, 1);
+        leader.post(new Event.RestoreRequested(Tree.initial().withZxid(newest)));
+        ensemble.await(leader.disk::isIdle, 5);
+        if (allCrash) {
+            LongStream.rangeClosed(1, 3).forEach(ensemble::crash);
+            LongStream.rangeClosed(1, 3).forEach(ensemble::start);
+        }
+        ensemble.run(500);
+        ensemble.awaitAllServing();
+
+        if (allCrash) {
+            create(ensemble.connectedClient("writer", 1), "/new", 0);
+        }
+        assertThat(tree(1).zxid()).isGreaterThan(newest);
     }
 
     /// The leader crashes after it has saved the snapshot, but before any follower has it. The snapshot's own

@@ -1,12 +1,11 @@
 package io.quorate.backup;
 
 import io.quorate.model.Zxid;
-import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.tree.NewestChange;
 import io.quorate.tree.Tree;
-import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /// Applies txns to a snapshot with the server's own code, and compares the tree's digest with the leader's
@@ -27,20 +26,7 @@ final class HistoryReplay {
 
     HistoryReplay(Tree snapshot) {
         tree = snapshot;
-        newestInSnapshot = newestChange(snapshot);
-    }
-
-    private static Zxid newestChange(Tree snapshot) {
-        long newest = 0;
-        for (Iterator<ZnodeImage> znodes = snapshot.znodes(); znodes.hasNext(); ) {
-            ZnodeImage znode = znodes.next();
-            // Its mzxid is the version of the configuration, which need not be a txn.
-            if (!znode.path().equals("/zookeeper/config")) {
-                newest = Math.max(
-                        newest, Math.max(znode.stat().mzxid(), znode.stat().pzxid()));
-            }
-        }
-        return new Zxid(newest);
+        newestInSnapshot = NewestChange.in(snapshot);
     }
 
     /// @return why the txn does not continue this history, which is unchanged then; null if it was applied

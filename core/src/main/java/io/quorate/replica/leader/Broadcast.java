@@ -135,6 +135,10 @@ public final class Broadcast implements Upstream {
             append(SessionId.NONE, 0, new Txn.SetAcl("/", Acl.READ_ONLY, 1));
         }
         orphanedOwners.forEach(this::closeSession);
+        if (history.endsBeforeRestoredZnodes()) {
+            // Until some txn is logged, a snapshot would look like a fuzzy one, which a backup refuses.
+            append(SessionId.NONE, 0, new Txn.Failed(ErrorCode.SESSION_EXPIRED));
+        }
     }
 
     // ---- from request to proposal

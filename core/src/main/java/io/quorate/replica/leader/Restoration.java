@@ -8,6 +8,7 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ReplicaClock;
+import io.quorate.tree.NewestChange;
 import io.quorate.tree.OrderedMap;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -49,6 +50,12 @@ public final class Restoration {
         return standalone
                 ? tree
                 : tree.withConfig(membership.configText(), membership.config().version(), clock.wallMillis());
+    }
+
+    /// The highest zxid that occurs in a snapshot. The epoch after the restore must be higher, also in a new ensemble:
+    /// otherwise new znodes would seem older than restored ones.
+    public static Zxid newestIn(Tree snapshot) {
+        return Zxid.max(snapshot.zxid(), NewestChange.in(snapshot));
     }
 
     /// The paths of a session's ephemeral znodes, each with its mzxid.

@@ -471,7 +471,7 @@ public final class Leading implements Role {
         proposals.close();
         pipeline.close();
         Tree restored = Restoration.of(snapshot, settings, history, membership, clock);
-        history.replace(restored);
+        history.replace(restored, Restoration.newestIn(snapshot));
         return restored.zxid();
     }
 

@@ -56,6 +56,8 @@ public final class History {
     /// The restored tree while it is being written; otherwise null.
     private @Nullable Tree replacement;
 
+    private Zxid newestRestored = Zxid.UNKNOWN;
+
     History(Recovered recovered, RecentTxns recent, long watchHistoryBytes, Outbox outbox) {
         this.outbox = outbox;
         tree = recovered.tree();
@@ -215,12 +217,23 @@ public final class History {
     }
 
     /// Replaces the whole state with `restored` once that is durable. Nothing may be appended until then.
-    public void replace(Tree restored) {
+    ///
+    /// @param newest the highest zxid in the snapshot; the next epoch will be higher
+    public void replace(Tree restored, Zxid newest) {
         Invariant.check(restored.zxid().isAfter(lastLogged), "%s must come after %s", restored, lastLogged);
+        newestRestored = newest;
+        if (newest.epoch() > Math.max(acceptedEpoch, restored.zxid().epoch())) {
+            saveEpochs(newest.epoch(), currentEpoch);
+        }
         pendingCommands++;
         pendingRewrites++;
         replacement = restored;
         outbox.emit(new Effect.ReplaceState(restored.seal()));
+    }
+
+    /// Whether a restore has brought znodes whose zxids are after the end of this history.
+    public boolean endsBeforeRestoredZnodes() {
+        return newestRestored.isAfter(lastLogged);
     }
 
     // ---- storage completions

@@ -6,9 +6,11 @@ import io.quorate.metrics.Metric;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.replica.Effect;
+import io.quorate.replica.leader.Restoration;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.SnapshotThread;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.survivor.RecoveryEpochs;
 import io.quorate.storage.snapshot.SnapshotExport;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.transport.web.WebRequest;
@@ -157,6 +159,7 @@ public final class SnapshotEndpoints {
         long began = System.nanoTime();
         try {
             Tree uploaded = read(request.body());
+            checkEpoch(uploaded);
             checkFreeSpace(uploaded);
             Effect.Restored restored =
                     config.membership().standalone() ? restorer.restore(uploaded) : ensemble.restore(uploaded, forced);
@@ -173,6 +176,18 @@ public final class SnapshotEndpoints {
         } catch (CommandRejectedException e) {
             measurements.count(Metric.RESTORE_ERROR_COUNT);
             throw e;
+        }
+    }
+
+    private void checkEpoch(Tree uploaded) throws CommandRejectedException {
+        long epoch = config.membership().standalone()
+                ? 0
+                : Restoration.newestIn(uploaded).epoch();
+        if (epoch > RecoveryEpochs.MAX) {
+            throw new CommandRejectedException(
+                    500,
+                    "The snapshot has zxids of epoch " + epoch + ", which leaves too few epochs for an ensemble, so"
+                            + " nothing was changed. Copy its znodes with the shell's export and import.");
         }
     }
 

@@ -253,10 +253,12 @@ final class ElectionPortTest {
                 throw new UncheckedIOException(e);
             }
         };
-        assertThat(CapturedLog.of(ElectionPort.class, hello)).noneMatch(line -> line.contains("not in the configuration"));
+        assertThat(CapturedLog.of(ElectionPort.class, hello))
+                .noneMatch(line -> line.contains("not in the configuration"));
 
         members(two, 3, Loopback.vacant());
-        assertThat(CapturedLog.of(ElectionPort.class, hello)).anyMatch(line -> line.contains("not in the configuration"));
+        assertThat(CapturedLog.of(ElectionPort.class, hello))
+                .anyMatch(line -> line.contains("not in the configuration"));
     }
 
     @Test

@@ -308,6 +308,31 @@ final class SnapshotCommandsTest {
     }
 
     @Test
+    void aNewEnsembleContinuesAfterTheZxidsOfTheSnapshotAndCanBeBackedUp() throws Exception {
+        Member source = alone(QUORATE);
+        // Each restore begins an epoch.
+        for (int i = 0; i < 6; i++) {
+            assertThat(restore(source, snapshot(source)).statusCode()).isEqualTo(200);
+        }
+        StockClient.createThrough(source, "/old");
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
+        Member member = ensemble.leader();
+        member.awaitAdminServer();
+
+        assertThat(restore(member, snapshot(source)).statusCode()).isEqualTo(200);
+
+        assertThat(testbed.quorate("backup", testbed.directory().resolve("backup"), "--config", member.config())
+                        .succeeded())
+                .contains("Complete up to");
+        ensemble.awaitServing();
+        try (StockClient client = StockClient.connect(member)) {
+            client.create("/new", DATA);
+            assertThat(client.zk().exists("/new", false).getCzxid())
+                    .isGreaterThan(client.zk().exists("/old", false).getCzxid());
+        }
+    }
+
+    @Test
     @Tag("long")
     void zooKeeperAcceptsTheSameProcedureAndNeedsAQuorumForIt() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, APACHE, SETTINGS).start();

@@ -76,6 +76,8 @@ final class ThreeHostsPageTest {
     private Command typed(Path directory, String block) {
         String local = PORT.matcher(block)
                 .replaceAll(port -> Integer.toString(Integer.parseInt(port.group()) + portOffset))
+                // The hosts share a machine, so none can listen at all addresses.
+                .replaceAll("=(zk\\d)(:\\d+:\\d+;;)", "=$1$2$1:")
                 .replaceAll("\\bzk(\\d)", "127.0.0.$1")
                 .replaceAll(" -[ogu] quorate", "")
                 .replace("/etc/quorate", "etc")

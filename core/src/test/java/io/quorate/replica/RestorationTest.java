@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +156,13 @@ class RestorationTest {
         ensemble.startServing();
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         Zxid newest = Zxid.of(9, 1);
-        leader.post(new Event.RestoreRequested(Tree.initial().withZxid(newest)));
+        Tree snapshot = Tree.initial()
+                .apply(
+                        new TxnHeader(SessionId.NONE, 0, newest, 0),
+                        new Txn.SetData(OpCode.SET_DATA, "/", new byte[0], 1))
+                .tree();
+        // Only a znode has that zxid.
+        leader.post(new Event.RestoreRequested(snapshot.withZxid(Zxid.of(1, 1))));
         ensemble.await(leader.disk::isIdle, 5);
         if (allCrash) {
             LongStream.rangeClosed(1, 3).forEach(ensemble::crash);

@@ -80,6 +80,23 @@ class SilentLeaderTest {
         assertThat(ensemble.explanations(3)).contains("a quorum no longer answers");
     }
 
+    /// Its vote for itself still arrives and wins, but it never learns that.
+    @Test
+    void leaderThatCannotReceiveIsReplacedLongBeforeInitLimit() {
+        ensemble.begin();
+        ensemble.network.block(1, 3);
+        ensemble.network.block(2, 3);
+        ensemble.network.losesDials = true;
+        ensemble.server(1).freeze();
+        ensemble.passUntil(() -> !ensemble.serves(3));
+        ensemble.pass(LEADER_TIMEOUT_MILLIS / 2);
+        ensemble.server(1).thaw();
+
+        assertThat(ensemble.passUntil(() -> ensemble.leaders.size() > 1)).isLessThan(4 * LEADER_TIMEOUT_MILLIS);
+        assertThat(ensemble.explanations(1)).contains("leader 3 has timed out");
+        assertThat(ensemble.status(2).state()).isEqualTo(ServerState.LEADING);
+    }
+
     @Test
     void leaderWhoseLinksCloseStepsDownBeforeTheNextTick() {
         ensemble.begin();

@@ -43,6 +43,9 @@ final class TestNetwork {
     /// If set, a connection to a server that does not listen is accepted and then closed, as a TCP proxy does.
     boolean hasProxy;
 
+    /// If set, a connection to a server that cannot be reached is neither made nor refused, as behind a firewall.
+    boolean losesDials;
+
     private final LongSupplier nowNanos;
     private final Map<String, ArrayDeque<Runnable>> channels = new TreeMap<>();
     private final Map<End, End> links = new HashMap<>();
@@ -156,6 +159,8 @@ final class TestNetwork {
                 links.put(far, near);
                 leader.post(new Event.LearnerConnected(far.link()));
                 learner.post(new Event.LeaderConnected(near.link()));
+            } else if (losesDials && !isReachable(learner, leader)) {
+                return;
             } else if (hasProxy) {
                 learner.post(new Event.LeaderConnected(near.link()));
                 learner.post(new Event.LinkLost(near.link()));

@@ -102,7 +102,7 @@ public final class Following implements Role {
 
     private @Nullable Sentence failure;
 
-    /// @param contactByNanos after a handover, LEADERINFO must arrive by this time
+    /// @param contactByNanos LEADERINFO must arrive by this time
     Following(ServerContext context, RequestPipeline pipeline, ServerId elected, long contactByNanos) {
         this.context = context;
 

@@ -158,9 +158,20 @@ public final class Looking implements Role {
         return switch (election.state()) {
             case LEADING -> new Leading(context, pipeline, contactByNanos);
             case FOLLOWING, OBSERVING ->
-                new Following(context, pipeline, election.vote().leader(), contactByNanos);
+                new Following(context, pipeline, election.vote().leader(), Math.min(contactByNanos, answerByNanos()));
             case LOOKING -> this;
         };
+    }
+
+    /// A candidate that can send but not receive wins an election, and never learns of it. The next round is without
+    /// it. Only the first election after an epoch is cut short, so a slow candidate gets `initLimit` in the second.
+    /// ZooKeeper's always does: it writes a snapshot before it answers.
+    private long answerByNanos() {
+        boolean isCutShort = context.takeFirstElectionAfterEpoch()
+                && settings.failover().detectsSilence()
+                && election.hasChosenLookingCandidate()
+                && context.peerTxnLimits().hasReported(election.vote().leader());
+        return isCutShort ? clock.nowNanos() + settings.failover().handOverNanos() : Long.MAX_VALUE;
     }
 
     /// A damaged server waits `initLimit` before it gives up, because a recovered server may be starting.

@@ -93,6 +93,11 @@ public final class PeerTxnLimits {
         return bytes == NOT_REPORTED ? limits.assumedPeerBytes() : bytes;
     }
 
+    /// False for a server that may run ZooKeeper.
+    public boolean hasReported(ServerId server) {
+        return reported.getOrDefault(server, NOT_REPORTED) != NOT_REPORTED;
+    }
+
     /// The maximum size of a txn that may be proposed.
     public int minBytes(Configurations members) {
         recomputeIfStale(members);
@@ -121,7 +126,7 @@ public final class PeerTxnLimits {
     }
 
     private void include(ServerId member) {
-        if (!member.equals(self) && reported.getOrDefault(member, NOT_REPORTED) == NOT_REPORTED) {
+        if (!member.equals(self) && !hasReported(member)) {
             possibleZooKeeper = member;
         }
         int bytes = bytesOf(member);

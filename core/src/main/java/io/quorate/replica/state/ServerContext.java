@@ -44,6 +44,7 @@ public final class ServerContext {
 
     private boolean needsSnapshot;
     private boolean neededForQuorum;
+    private boolean wasSynchronized;
     private long maxAcceptedEpoch;
     private long lastOutgoingLink;
 
@@ -149,6 +150,14 @@ public final class ServerContext {
             skipLiveSessionIds();
         }
         standing.onSynchronized();
+        wasSynchronized = true;
+    }
+
+    /// True only for the first call after each synchronization.
+    public boolean takeFirstElectionAfterEpoch() {
+        boolean isFirst = wasSynchronized;
+        wasSynchronized = false;
+        return isFirst;
     }
 
     /// Whether this server's history has diverged from the leader's, so that only a snapshot can repair it.

@@ -211,6 +211,12 @@ public final class Election {
         return !searching && received != null && received.vote().leader().equals(currentVote.leader());
     }
 
+    /// Whether the leader was still looking when this server chose it.
+    public boolean hasChosenLookingCandidate() {
+        ReceivedVote received = thisRound.of(currentVote.leader());
+        return received != null && received.state() == ServerState.LOOKING;
+    }
+
     /// After synchronization, the advertised vote carries the established epoch, so that a restarted server finds
     /// a majority of equal votes.
     public void adoptEpoch(long epoch) {

@@ -34,7 +34,14 @@ final class PackagesTest {
         Path built = Archive.file();
         Path archive = Files.copy(built, Files.createDirectories(directory).resolve(built.getFileName()));
         String script = Path.of("../../dist/packages").toRealPath().toString();
-        return Path.of(Command.of("bash", "-c", setting + "\nexec \"$@\"", "bash", script, kind, archive.toString())
+        return Path.of(Command.of(
+                        "bash",
+                        "-c",
+                        setting + "\nexec \"$@\"",
+                        "bash",
+                        script,
+                        kind,
+                        archive.toAbsolutePath().toString())
                 // The jars are compressed already, and compressing would take most of the time.
                 .with("DPKG_DEB_COMPRESSOR_TYPE", "none")
                 .with("SOURCE_DATE_EPOCH", "1700000000")
@@ -88,13 +95,9 @@ final class PackagesTest {
     }
 
     @Test
-    void theDebianPackageIsReproducible() throws IOException {
-        assertReproducible("deb");
-    }
-
-    @Test
     @Tag("long")
-    void packagesWithJavaAreReproducible() throws IOException {
+    void packagesAreReproducible() throws IOException {
+        assertReproducible("deb");
         assertReproducible("java");
         assertReproducible("deb-with-java");
     }
@@ -103,7 +106,9 @@ final class PackagesTest {
         Path directory = testbed.directory().resolve(kind);
         Path first = packaged(kind, directory.resolve("first"), "umask 022");
         Path second = packaged(
-                kind, directory.resolve("another one"), "umask 077; chmod g+s .; export TZ=Asia/Tokyo TMPDIR=$PWD");
+                kind,
+                directory.resolve("another one"),
+                "umask 077; chmod g+s .; mkdir $'\\303\\266'; cd $_; export TZ=Asia/Tokyo TMPDIR=$PWD");
         assertThat(Files.mismatch(first, second))
                 .as("the first byte that differs")
                 .isEqualTo(-1);

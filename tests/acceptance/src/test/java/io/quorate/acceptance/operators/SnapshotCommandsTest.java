@@ -12,6 +12,11 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
+import io.quorate.model.Zxid;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.storage.snapshot.SnapshotForm;
+import io.quorate.tree.Tree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -21,6 +26,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -330,6 +337,11 @@ final class SnapshotCommandsTest {
             assertThat(client.zk().exists("/new", false).getCzxid())
                     .isGreaterThan(client.zk().exists("/old", false).getCzxid());
         }
+
+        Path last = testbed.directory().resolve("snapshot");
+        SnapshotFile.write(
+                new RealDisk(), last, Tree.initial().withZxid(Zxid.of(Integer.MAX_VALUE, 1)), SnapshotForm.PLAIN);
+        assertThat(text(restore(member, Files.readAllBytes(last)))).contains("too few epochs", "nothing was changed");
     }
 
     @Test

@@ -105,13 +105,15 @@ final class PackagesTest {
     private void assertReproducible(String kind) throws IOException {
         Path directory = testbed.directory().resolve(kind);
         Path first = packaged(kind, directory.resolve("first"), "umask 022");
-        Path second = packaged(
-                kind,
-                directory.resolve("another one"),
-                "umask 077; chmod g+s .; mkdir $'\\303\\266'; cd $_; export TZ=Asia/Tokyo TMPDIR=$PWD");
-        assertThat(Files.mismatch(first, second))
-                .as("the first byte that differs")
-                .isEqualTo(-1);
+        for (String temporary : List.of("'with a blank'", "$'\\303\\266'")) {
+            Path second = packaged(
+                    kind,
+                    directory.resolve("second-" + temporary.length()),
+                    "umask 077; chmod g+s .; mkdir " + temporary + "; cd \"$_\"; export TZ=Asia/Tokyo TMPDIR=$PWD");
+            assertThat(Files.mismatch(first, second))
+                    .as("the first byte that differs in %s", temporary)
+                    .isEqualTo(-1);
+        }
     }
 
     @Test

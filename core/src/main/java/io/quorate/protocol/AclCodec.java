@@ -19,10 +19,16 @@ public final class AclCodec {
 
     private static final int MIN_ACL_BYTES = 4 + MIN_IDENTITY_BYTES;
 
+    /// Most creates have the open ACL, which is recognized and written as a whole.
+    private static final byte[] OPEN = encoded(Acl.OPEN);
+
     private AclCodec() {}
 
     /// Reads an ACL that a server has already validated. Returns null for a null vector.
     public static @Nullable List<Acl> readStored(JuteReader in) {
+        if (in.skipIfNext(OPEN)) {
+            return Acl.OPEN;
+        }
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {
             return null;
@@ -37,6 +43,9 @@ public final class AclCodec {
     /// Reads an ACL from a client request. Returns null for a null vector. An entry that lacks its scheme or id
     /// is returned as null, except that `auth` needs no id, and some clients send none.
     public static @Nullable List<@Nullable Acl> readRequested(JuteReader in) {
+        if (in.skipIfNext(OPEN)) {
+            return Collections.<@Nullable Acl>singletonList(Acl.OPEN.getFirst());
+        }
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {
             return null;
@@ -61,8 +70,20 @@ public final class AclCodec {
     public static void write(@Nullable List<? extends @Nullable Acl> acl, JuteWriter out) {
         if (acl == null) {
             out.writeInt(-1);
-            return;
+        } else if (acl.size() == 1 && Acl.OPEN.getFirst().equals(acl.getFirst())) {
+            out.writeBytes(OPEN);
+        } else {
+            writeEntries(acl, out);
         }
+    }
+
+    private static byte[] encoded(List<Acl> acl) {
+        JuteWriter out = new JuteWriter();
+        writeEntries(acl, out);
+        return out.toByteArray();
+    }
+
+    private static void writeEntries(List<? extends @Nullable Acl> acl, JuteWriter out) {
         out.writeInt(acl.size());
         for (Acl entry : acl) {
             if (entry == null) {

@@ -82,6 +82,14 @@ public final class JuteReader {
         return found;
     }
 
+    /// Consumes the next bytes only if they equal `expected`.
+    boolean skipIfNext(byte[] expected) {
+        int length = expected.length;
+        boolean found = remaining() >= length && Arrays.equals(bytes, position, position + length, expected, 0, length);
+        position += found ? length : 0;
+        return found;
+    }
+
     public long readLong() {
         requireRemaining(Long.BYTES, "long");
         long value = (long) LONG.get(bytes, position);

@@ -197,6 +197,13 @@ server_options() {
   for package in java jdk sun; do
     tuning+=("-XX:CompileCommand=CompileThresholdScaling,$package/*.*,10.0")
   done
+  # A server compiles for about eight seconds of CPU time, and again for each new kind of load. Compiling a large method
+  # once instead of into each caller, and not unrolling our short loops, saves a quarter of that.
+  # A Java without the optimizing compiler would reject these options.
+  if [ -d "$JAVA_HOME/lib/server" ]; then
+    tuning+=(-XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
+      -XX:-RangeCheckElimination)
+  fi
   # Starts JMX when it is first used. Not with agents, whose class loaders may not find the class.
   case " $* ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
     *-javaagent:* | *-agentlib:* | *-agentpath:* | *" @"*) ;;

@@ -71,6 +71,18 @@ final class ServerCommandLineTest {
         }
     }
 
+    /// A Java without the optimizing compiler has no `lib/server`, and rejects that compiler's options.
+    @Test
+    void theCompilerIsTunedOnlyIfJavaHasItAndTheUsersFlagsWin() throws IOException {
+        Command server = script("quorate", "server").with("JVMFLAGS", "-XX:InlineSmallCode=2500");
+        assertThat(server.run().succeeded()).doesNotContain("-XX:InlineSmallCode=1000");
+
+        Files.createDirectories(file("lib/server"));
+
+        assertThat(server.run().succeeded())
+                .containsSubsequence("-XX:InlineSmallCode=1000", "-XX:InlineSmallCode=2500");
+    }
+
     /// With a log directory, the audit log would move from standard output to a file.
     @Test
     void quorateServerHasNoLogDirectoryByDefault() {

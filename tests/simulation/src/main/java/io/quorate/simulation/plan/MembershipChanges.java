@@ -152,6 +152,23 @@ final class MembershipChanges {
         builder.add(end + builder.faultDuration(), ActionType.START, 0);
     }
 
+    /// The leader of three voters proposes to remove one, is cut off, and returns only after the
+    /// storm. Unless it removes itself, the proposed configuration has no quorum without it. This
+    /// must come last: a later election or reconfiguration would free a server that is stuck.
+    static void endWithAbandonedChange(PlanBuilder builder) {
+        long tick = builder.setting().tickMillis();
+        long at = builder.millis() - (builder.setting().syncLimitTicks() + 5) * tick;
+        long healed = at - 20 * tick;
+        if (builder.setting().servers() < 3 || healed < 0) {
+            return;
+        }
+        builder.add(healed, ActionType.HEAL);
+        builder.add(healed, ActionType.START, 0);
+        builder.add(healed + 10 * tick, ActionType.MEMBERS, 0, 1, 2, 3);
+        builder.add(at, ActionType.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_REQUESTED.number());
+        builder.add(at, ActionType.REMOVE, 1 + builder.random().nextInt(3));
+    }
+
     /// An observer becomes a voter.
     private static void promote(PlanBuilder builder, long at) {
         int observers = builder.setting().membership().observers();

@@ -137,6 +137,10 @@ public final class StormGenerator {
         if (hasLimits) {
             MemoryLimits.addTo(builder);
         }
+        if (builder.setting().membership().reconfigurable()
+                && streams.stream("ending").nextInt(4) == 0) {
+            MembershipChanges.endWithAbandonedChange(builder);
+        }
         ClientLoad.addAroundFaults(builder, streams.stream("load"));
         return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
     }

@@ -84,6 +84,7 @@ public final class CheckedWorld {
     /// The state that a zxid of the current history stands for; null if there is no such txn.
     private Function<Zxid, @Nullable State> proposedStates;
 
+    private Consumer<LoggedTxn> commitListener = _ -> {};
     private long transfersMillis;
     private long repliesBeforeRecovery;
 
@@ -133,6 +134,7 @@ public final class CheckedWorld {
             memory.accept(txn);
             historyChecker.committed(txn.header(), txn.txn());
             heldClients.commit(txn);
+            commitListener.accept(txn);
         });
     }
 
@@ -157,6 +159,11 @@ public final class CheckedWorld {
                         config.version(),
                         local,
                         setting.others().maxDepth());
+    }
+
+    /// `listener` gets each committed txn, until a recovery.
+    void onCommit(Consumer<LoggedTxn> listener) {
+        commitListener = listener;
     }
 
     public World world() {

@@ -84,6 +84,8 @@ public final class Simulation {
     private void runStorm() {
         clients.start();
         readers.forEach(ReadOnlyClient::start);
+        LockUsers locks = new LockUsers(checked, plan);
+        locks.start();
         for (Action action : plan.actions()) {
             if (action.atMillis() < plan.calmAtMillis()) {
                 world.scheduler().at(TimeUnit.MILLISECONDS.toNanos(action.atMillis()), () -> perform(action));
@@ -91,6 +93,7 @@ public final class Simulation {
         }
         world.runUntil(TimeUnit.MILLISECONDS.toNanos(plan.calmAtMillis()));
         readers.forEach(ReadOnlyClient::end);
+        locks.end();
     }
 
     private void perform(Action action) {

@@ -1,5 +1,6 @@
 package io.quorate.simulation.checker;
 
+import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
@@ -38,6 +39,10 @@ public final class HandOverChecker implements SimulationListener {
     /// For followers that have received HANDOVER and have no new role yet, the successor.
     private final Map<ServerId, ServerId> nextLeaders = new HashMap<>();
 
+    /// The unanswered syncs on each link that came before the handover. ZooKeeper's follower passes the reply to a later
+    /// one on to its client, although the write before it was dropped.
+    private final Map<ServerId, Map<LinkId, Integer>> answerableSyncs = new HashMap<>();
+
     public HandOverChecker(ZabChecker zab, Counters counters) {
         this.zab = zab;
         this.counters = counters;
@@ -47,6 +52,7 @@ public final class HandOverChecker implements SimulationListener {
     public void stopped(ServerView server, String why, boolean powerLost) {
         byLeader.remove(server.id());
         nextLeaders.remove(server.id());
+        answerableSyncs.remove(server.id());
     }
 
     @Override
@@ -55,8 +61,19 @@ public final class HandOverChecker implements SimulationListener {
         if (event instanceof Event.FromLeader(LinkId link, PeerMessage.HandOver(ServerId successor))) {
             onReceived(zab.server(id), link, successor, effects);
         }
+        Map<LinkId, Integer> syncs = answerableSyncs.computeIfAbsent(id, _ -> new HashMap<>());
+        if (event instanceof Event.FromLearner(LinkId link, PeerMessage.Forward forward)
+                && forward.request().op() == OpCode.SYNC
+                && !byLeader.containsKey(id)) {
+            syncs.merge(link, 1, Integer::sum);
+        }
         for (Effect effect : effects) {
             switch (effect) {
+                case Effect.SendToPeer(LinkId link, PeerMessage.Synced _) -> {
+                    if (syncs.merge(link, -1, Integer::sum) < 0) {
+                        throw new InvariantViolation("I-FIFO", "leader %s answers a sync, but has handed over", id);
+                    }
+                }
                 case Effect.SendToPeer(LinkId _, PeerMessage.HandOver(ServerId successor)) ->
                     onSent(zab.server(id), successor, event, effects);
                 case Effect.Append(var txn)

@@ -98,11 +98,17 @@ public final class StormGenerator {
     /// The minimum bandwidth, so that small messages still arrive in time.
     private static final long MIN_BYTES_PER_SECOND = 8_000;
 
+    /// Every n-th seed is one of the {@link BadDays}.
+    private static final int BAD_DAY_SEEDS = 7;
+
     private StormGenerator() {}
 
     public static Plan of(long seed, int servers, StormOptions options) {
         RandomStreams streams = new RandomStreams(seed);
         RandomGenerator random = streams.stream("plan for " + servers);
+        if (servers >= 3 && options.equals(StormOptions.DEFAULT) && seed % BAD_DAY_SEEDS == 0) {
+            return BadDays.of(seed, servers, random);
+        }
         EnsembleSettings.Builder settings = settings(random, servers);
         settings.snapSizeBytes = pick(streams.stream("snapshots"), 0, 0, 0, 2000, 20_000);
         settings.epoch = epoch(streams.stream("epochs"));

@@ -1,0 +1,88 @@
+package io.quorate.simulation.plan;
+
+import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.GuardSettings;
+import io.quorate.simulation.world.CrashPoint;
+import io.quorate.simulation.world.EnsembleSettings;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// Plans with the shipped settings, one fault at a time, and no clients but those of a lock. Unlike in other storms,
+/// it is clear what an application may expect.
+public final class BadDays {
+    /// ZooKeeper's clients do not notice such a pause of the leader.
+    private static final int SHORT_PAUSE_MILLIS = 1100;
+
+    private static final int CALM_START_MILLIS = 5000;
+    private static final int LONG_FAULT_MILLIS = 14_000;
+
+    private BadDays() {}
+
+    public static boolean isBadDay(Plan plan) {
+        return plan.clients() == 0;
+    }
+
+    /// Whether the only faults are short pauses.
+    public static boolean isMild(Plan plan) {
+        return isBadDay(plan)
+                && plan.actions().stream()
+                        .allMatch(action -> action.actionType() == ActionType.START
+                                || (action.actionType() == ActionType.FREEZE
+                                        && action.argument(1) <= SHORT_PAUSE_MILLIS));
+    }
+
+    static Plan of(long seed, int servers, RandomGenerator random) {
+        EnsembleSettings.Builder settings = new EnsembleSettings.Builder();
+        settings.servers = servers;
+        settings.failover = FailoverSettings.DEFAULT;
+        settings.guards = new GuardSettings(true, 0);
+        settings.latencyMicros = random.nextBoolean() ? 300 : 10_000;
+        PlanBuilder builder = new PlanBuilder(random, settings.build());
+        builder.add(0, ActionType.START, 0);
+        int kind = random.nextInt(3);
+        for (long at = CALM_START_MILLIS; at < builder.millis(); ) {
+            at += switch (kind) {
+                case 0 -> pauseLeader(builder, at);
+                case 1 -> changeLeader(builder, at);
+                default -> loseServer(builder, at);
+            };
+        }
+        return new Plan(seed, builder.setting(), 0, builder.millis(), builder.actions());
+    }
+
+    // Each of these returns the time until the next fault.
+
+    /// Many pauses end while the followers replace the leader.
+    private static long pauseLeader(PlanBuilder builder, long at) {
+        builder.add(at, ActionType.FREEZE, 0, builder.random().nextInt(600, SHORT_PAUSE_MILLIS));
+        return builder.random().nextInt(4000, 12_000);
+    }
+
+    private static long changeLeader(PlanBuilder builder, long at) {
+        builder.add(at, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
+        builder.add(at + 1500, ActionType.START, 0);
+        builder.add(at + 3000, ActionType.HAND_OVER, 0, 0);
+        return builder.random().nextInt(4000, 6000);
+    }
+
+    /// A pause before makes the timeouts grow.
+    private static long loseServer(PlanBuilder builder, long at) {
+        builder.add(at, ActionType.FREEZE, builder.anyServer(), builder.random().nextInt(6000));
+        long begin = at + 7000;
+        int server = builder.random().nextBoolean() ? 0 : builder.anyServer();
+        switch (builder.random().nextInt(5)) {
+            case 0 -> builder.add(begin, ActionType.SLOW_DISK, server, DiskFaults.STALLED);
+            case 1 -> builder.add(begin, ActionType.CUT, builder.anyServer(), 0);
+            case 2 -> {
+                // The winner of an election loses an elector.
+                int elector = builder.anyServer();
+                builder.add(begin, ActionType.CUT_OFF_AT, elector, builder.anyOf(List.of(CrashPoint.LEARNER_INFO)));
+                builder.add(begin, ActionType.FREEZE, 0, 3000);
+            }
+            default -> builder.add(begin, ActionType.PARTITION, server);
+        }
+        builder.add(begin + LONG_FAULT_MILLIS, ActionType.HEAL);
+        builder.add(begin + LONG_FAULT_MILLIS, ActionType.REPAIR_DISK, 0);
+        return begin + LONG_FAULT_MILLIS + CALM_START_MILLIS - at;
+    }
+}

@@ -111,4 +111,10 @@ public record Settings(
     public int maxTxnBytes() {
         return txns.maxProposalBytes();
     }
+
+    /// How long this server, as the leader, keeps a session beyond its timeout, so that servers can confirm it without
+    /// waiting. ZooKeeper's rounding to ticks gives as much on average. 0 if sessions are not confirmed.
+    public int sessionGraceMillis() {
+        return !standalone && (failover.holdsClients() || failover.detectsSilence()) ? Math.max(1, tickMillis / 2) : 0;
+    }
 }

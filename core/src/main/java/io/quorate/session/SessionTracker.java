@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the expiry of sessions on the leader.
@@ -38,7 +39,15 @@ public final class SessionTracker {
     private final Map<SessionId, TrackedSession> sessions = new LinkedHashMap<>();
     private final TreeMap<Long, Set<SessionId>> buckets = new TreeMap<>();
 
+    private final ObjLongConsumer<SessionId> onTouched;
+
     public SessionTracker(int tickMillis) {
+        this(tickMillis, (session, expiryMillis) -> {});
+    }
+
+    /// @param onTouched called with the new expiry time when a touch has changed it
+    public SessionTracker(int tickMillis, ObjLongConsumer<SessionId> onTouched) {
+        this.onTouched = onTouched;
         Invariant.check(tickMillis > 0, "tickTime must be positive: %s ms", tickMillis);
         this.tickMillis = tickMillis;
     }
@@ -59,12 +68,24 @@ public final class SessionTracker {
         }
         long expiryMillis = nowMillis + timeoutMillis;
         if (expiryMillis >= tracked.bucket || expiryMillis < tracked.bucket - tickMillis) {
-            long bucket = bucketOf(expiryMillis);
-            leaveBucket(session, tracked);
-            tracked.bucket = bucket;
-            buckets.computeIfAbsent(bucket, ignored -> new LinkedHashSet<>()).add(session);
+            enterBucket(session, tracked, bucketOf(expiryMillis));
+            onTouched.accept(session, tracked.bucket);
         }
         return true;
+    }
+
+    /// Sets the expiry time of a live session without rounding, which would add up over many leaders.
+    public void setExpiry(SessionId session, long expiryMillis) {
+        TrackedSession tracked = sessions.get(session);
+        if (tracked != null && !tracked.closing) {
+            enterBucket(session, tracked, expiryMillis);
+        }
+    }
+
+    private void enterBucket(SessionId session, TrackedSession tracked, long bucket) {
+        leaveBucket(session, tracked);
+        tracked.bucket = bucket;
+        buckets.computeIfAbsent(bucket, ignored -> new LinkedHashSet<>()).add(session);
     }
 
     private long bucketOf(long instantMillis) {

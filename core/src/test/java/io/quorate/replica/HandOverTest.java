@@ -344,6 +344,6 @@ class HandOverTest {
 
         assertThat(ensemble.passUntil(() -> ensemble.status(1).state() == ServerState.LOOKING))
                 .isEqualTo(2 * LEADER_TIMEOUT_MILLIS);
-        assertThat(ensemble.explanations(1)).contains("no quorum of followers connected after the handover");
+        assertThat(ensemble.explanations(1)).contains("no quorum of followers connected in time");
     }
 }

@@ -72,14 +72,14 @@ class HoldLimitsTest {
     }
 
     @Test
-    void serverThatNoticesTheLossLateDoesNotHold() {
+    void serverThatNoticesTheLossLateHoldsOnlyBriefly() {
         ensemble.begin();
         TestClient client = ensemble.open(1, 15_000);
         ensemble.partition(1, 2, 3);
 
         ensemble.passUntil(() -> !ensemble.serves(1));
 
-        assertThat(client.isConnected()).isFalse();
+        assertThat(ensemble.passUntil(() -> !client.isConnected())).isEqualTo(800);
     }
 
     @Test

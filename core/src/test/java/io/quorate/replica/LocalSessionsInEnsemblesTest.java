@@ -219,11 +219,12 @@ class LocalSessionsInEnsemblesTest {
         GlobalSessions sessions = new GlobalSessions(
                 ensemble.settings(leader.id),
                 new LocalSessions(TestEnsemble.TICK_MILLIS),
-                new ReplicaClock(TestEnsemble.TICK_MILLIS, 1));
+                new ReplicaClock(TestEnsemble.TICK_MILLIS, 1),
+                (_, _) -> {});
         Request write = new Request.Delete("/e", -1);
         SessionId global = client.session;
         SessionId local = new SessionId(global.value() + 1);
-        sessions.start(leader.running().tree());
+        sessions.add(global, 10_000);
 
         assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.OK);
         assertThat(sessions.checkWrite(local, write, there)).isEqualTo(ErrorCode.OK);

@@ -98,8 +98,8 @@ class MovedSessionsTest {
     }
 
     @Test
-    void movesAreNotLoggedWithoutHolds() {
-        ensemble.failover = new FailoverSettings(0, 800);
+    void movesAreNotLoggedWithZooKeepersFailover() {
+        ensemble.failover = FailoverSettings.OFF;
         ensemble.begin();
 
         assertThat(ensemble.resume(ensemble.open(1), 2).received).hasSize(1);

@@ -70,7 +70,7 @@ class RepeatedHoldsTest {
                 .containsExactly(1, 1);
     }
 
-    /// The link breaks before the leader's next ping could collect the client's activity.
+    /// The link breaks before the client's activity is reported.
     @Test
     void rejoiningRenewsTheSession() {
         List<SessionId> renewed = new ArrayList<>();
@@ -78,8 +78,10 @@ class RepeatedHoldsTest {
         ensemble.pass(500);
         client.ping();
         ensemble.onEffect = (_, effect) -> {
-            if (effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing ping)) {
-                renewed.addAll(ping.touched().keySet());
+            if (effect instanceof Effect.ConnectToLeader) {
+                renewed.clear();
+            } else if (effect instanceof Effect.SendToPeer(var _, PeerMessage.Renew renew)) {
+                renewed.addAll(renew.touched().keySet());
             }
         };
 

@@ -112,6 +112,10 @@ final class ScenarioTranscript {
             case Effect.SendToPeer(LinkId link, PeerMessage message) -> {
                 boolean ping = message instanceof PeerMessage.LeaderPing
                         || message instanceof PeerMessage.LearnerPing
+                        || message instanceof PeerMessage.Renew
+                        || message instanceof PeerMessage.Renewed
+                        || message instanceof PeerMessage.Expiries
+                        || message instanceof PeerMessage.FormerExpiries
                         || message instanceof PeerMessage.InSync;
                 printMessage(ping ? Kind.PINGS : Kind.PACKETS, server, peer(server, link), describe(message));
             }
@@ -248,6 +252,9 @@ final class ScenarioTranscript {
             case PeerMessage.HandOver(ServerId successor) -> "HANDOVER successor=" + successor;
             case PeerMessage.HandOverRequest(ServerId successor) -> "HANDOVERREQUEST successor=" + successor;
             case PeerMessage.HandOverRefused(String reason) -> "HANDOVERREFUSED " + reason;
+            case PeerMessage.Renew _ -> "RENEW";
+            case PeerMessage.Renewed _ -> "RENEWED";
+            case PeerMessage.Expiries _, PeerMessage.FormerExpiries _ -> "EXPIRIES";
             case PeerMessage.LastMove(Zxid zxid) -> "LASTMOVE " + zxid;
             case PeerMessage.InSync(List<ServerId> voters) -> "INSYNC " + voters;
             case PeerMessage.Unrecognized(int type) -> "packet of type " + type;

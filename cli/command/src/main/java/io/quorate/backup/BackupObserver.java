@@ -235,6 +235,8 @@ final class BackupObserver {
             case PeerMessage.HandOverRefused ignored -> {}
             case PeerMessage.InSync ignored -> {}
             case PeerMessage.LastMove ignored -> {}
+            case PeerMessage.Renewed ignored -> {}
+            case PeerMessage.Expiries ignored -> {}
             case PeerMessage.Revalidated ignored -> {}
             case PeerMessage.Synced ignored -> {}
             case PeerMessage.Unrecognized ignored -> {}

@@ -18,7 +18,9 @@ import java.util.List;
 /// type                zxid                    data
 /// LEADERINFO          start of the new epoch  int protocolVersion, then optionally a long: EXTENSIONS_MARKER, or
 ///                                             the first epoch with 40-bit counters if the version supports them;
-///                                             then optionally a FailoverFlag, int timeoutMillis, byte logsSessionMoves
+///                                             then optionally a FailoverFlag, int timeoutMillis, byte
+/// logsSessionMoves;
+///                                             then optionally int graceMillis
 /// DIFF                last of the diff        -
 /// TRUNC               last txn to keep        -
 /// SNAP                of the snapshot         - or a SnapshotPart; the snapshot, or its missing part, follows
@@ -35,6 +37,8 @@ import java.util.List;
 /// HANDOVERREFUSED     -1                      the reason in UTF-8
 /// INSYNC              -1                      { long server }...
 /// LASTMOVE            of the last move        -
+/// RENEWED             -1                      -
+/// EXPIRIES            see ExpiriesCodec
 /// ```
 final class LeaderPacketCodec {
     /// Signals that the leader supports the extension operations. ZooKeeper learners ignore data after the
@@ -66,6 +70,8 @@ final class LeaderPacketCodec {
                 new PeerMessage.HandOverRefused(new String(packet.requireData().readRest(), StandardCharsets.UTF_8));
             case Packet.LASTMOVE -> new PeerMessage.LastMove(zxid);
             case Packet.INSYNC -> readInSync(packet.requireData());
+            case Packet.RENEWED -> new PeerMessage.Renewed();
+            case Packet.EXPIRIES -> ExpiriesCodec.read(packet);
             default -> new PeerMessage.Unrecognized(packet.type());
         };
     }
@@ -109,6 +115,8 @@ final class LeaderPacketCodec {
             }
             case PeerMessage.LastMove(Zxid zxid) -> Packet.write(Packet.LASTMOVE, zxid, out);
             case PeerMessage.InSync(List<ServerId> voters) -> Packet.writeServers(Packet.INSYNC, voters, out);
+            case PeerMessage.Renewed ignored -> Packet.write(Packet.RENEWED, Packet.NO_ZXID, out);
+            case PeerMessage.Expiries expiries -> ExpiriesCodec.write(expiries, out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }
     }
@@ -119,7 +127,10 @@ final class LeaderPacketCodec {
         boolean extensions = hasTrailer && data.readLong() == EXTENSIONS_MARKER;
         boolean longCounters = hasTrailer && !extensions && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
         PeerMessage.Failover failover = !longCounters && FailoverFlag.read(data)
-                ? new PeerMessage.Failover(Math.max(0, data.readInt()), data.readBoolean())
+                ? new PeerMessage.Failover(
+                        Math.max(0, data.readInt()),
+                        data.readBoolean(),
+                        data.remaining() < Integer.BYTES ? 0 : Math.max(0, data.readInt()))
                 : null;
         return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, extensions, longCounters, failover);
     }
@@ -143,6 +154,9 @@ final class LeaderPacketCodec {
             FailoverFlag.write(true, out);
             out.writeInt(failover.timeoutMillis());
             out.writeBoolean(failover.logsSessionMoves());
+            if (failover.graceMillis() > 0) {
+                out.writeInt(failover.graceMillis());
+            }
         }
         Packet.endData(begin, List.of(), out);
     }

@@ -27,6 +27,8 @@ import java.util.OptionalLong;
 /// REVALIDATE                  -1                           long session, int timeoutMillis
 /// REQUEST                     -1                           long session, int cxid, int type, the request's body
 /// HANDOVERREQUEST             -1                           long successor
+/// RENEW                       -1                           as for PING
+/// EXPIRIES                    see ExpiriesCodec
 /// ```
 ///
 /// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField},
@@ -50,6 +52,8 @@ final class LearnerPacketCodec {
             case Packet.HANDOVERREQUEST ->
                 new PeerMessage.HandOverRequest(
                         new ServerId(packet.requireData().readLong()));
+            case Packet.RENEW -> new PeerMessage.Renew(readTouched(packet));
+            case Packet.EXPIRIES -> new PeerMessage.FormerExpiries(ExpiriesCodec.read(packet));
             default -> new PeerMessage.Unrecognized(packet.type());
         };
     }
@@ -64,7 +68,9 @@ final class LearnerPacketCodec {
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Ack(Zxid zxid) -> Packet.write(Packet.ACK, zxid, out);
-            case PeerMessage.LearnerPing ping -> writePing(ping, out);
+            case PeerMessage.LearnerPing(Zxid zxid, var touched) -> writeTouched(Packet.PING, zxid, touched, out);
+            case PeerMessage.Renew(var touched) -> writeTouched(Packet.RENEW, Packet.NO_ZXID, touched, out);
+            case PeerMessage.FormerExpiries(var part) -> ExpiriesCodec.write(part, out);
             case PeerMessage.Revalidate(SessionId session, int timeoutMillis) -> {
                 int begin = Packet.beginData(Packet.REVALIDATE, Packet.NO_ZXID, out);
                 out.writeLong(session.value());
@@ -134,9 +140,9 @@ final class LearnerPacketCodec {
 
     /// Writes an empty buffer if no session was touched: a ZooKeeper leader drops a learner that sends null
     /// data.
-    private static void writePing(PeerMessage.LearnerPing ping, JuteWriter out) {
-        int begin = Packet.beginData(Packet.PING, ping.echoedZxid(), out);
-        ping.touched().forEach((session, timeoutMillis) -> {
+    private static void writeTouched(int type, Zxid zxid, Map<SessionId, Integer> touched, JuteWriter out) {
+        int begin = Packet.beginData(type, zxid, out);
+        touched.forEach((session, timeoutMillis) -> {
             out.writeLong(session.value());
             out.writeInt(timeoutMillis);
         });

@@ -38,6 +38,9 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     static final int HANDOVERREFUSED = 1003;
     static final int INSYNC = 1004;
     static final int LASTMOVE = 1005;
+    static final int RENEW = 1006;
+    static final int RENEWED = 1007;
+    static final int EXPIRIES = 1008;
 
     static final int TYPE_AND_ZXID_BYTES = 12;
 

@@ -99,7 +99,13 @@ public sealed interface PeerMessage {
     ///
     /// @param timeoutMillis the leader pings several times within this time; 0 if it pings only twice per tick
     /// @param logsSessionMoves whether the leader commits a txn before a session may resume on another server
-    record Failover(int timeoutMillis, boolean logsSessionMoves) {}
+    /// @param graceMillis how long the leader keeps a session beyond its timeout; 0 if it reads neither RENEW nor
+    /// EXPIRIES
+    record Failover(int timeoutMillis, boolean logsSessionMoves, int graceMillis) {
+        public Failover(int timeoutMillis, boolean logsSessionMoves) {
+            this(timeoutMillis, logsSessionMoves, 0);
+        }
+    }
 
     /// ACKEPOCH. `currentEpoch` is empty (-1 on the wire) if the learner had already accepted this epoch and
     /// must not be counted again.
@@ -179,6 +185,27 @@ public sealed interface PeerMessage {
 
     /// LASTMOVE: follows a snapshot, which hides txns. No txn of it after `zxid` has moved a session.
     record LastMove(Zxid zxid) implements FromLeader {}
+
+    /// RENEW: like the reply to a ping, and asks for RENEWED.
+    record Renew(Map<SessionId, Integer> touched) implements SessionMessage {}
+
+    /// RENEWED: a quorum knows of all touches up to the oldest unanswered RENEW.
+    record Renewed() implements FromLeader {}
+
+    /// EXPIRIES: a part of the leader's table of expiry times, or changes to it.
+    ///
+    /// @param epoch that of the leader whose table this is; 0 if a follower has none
+    /// @param sequence grows with each change in the epoch
+    /// @param clockMillis that leader's clock when it last had contact with a quorum
+    record Expiries(long epoch, long sequence, long clockMillis, Map<SessionId, Expiry> sessions)
+            implements FromLeader {}
+
+    /// EXPIRIES from a follower, before it acknowledges NEWLEADER: a part of its copy of a former leader's table.
+    record FormerExpiries(Expiries part) implements FromLearner {}
+
+    /// @param atMillis on the leader's clock
+    /// @param wasRestarted whether a new leader has restarted the timeout since the last touch
+    record Expiry(long atMillis, boolean wasRestarted) {}
 
     /// An unknown packet type. Both sides ignore it.
     record Unrecognized(int type) implements FromLearner, FromLeader {}

@@ -13,6 +13,7 @@ import io.quorate.tree.MemoryCost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,16 @@ final class Client {
 
     private long openedAtNanos;
     private long lastRequestNanos;
+
+    /// When the session was last touched for this connection, and up to when a quorum knows of that.
+    private long touchedNanos = Long.MIN_VALUE;
+
+    private long confirmedNanos = Long.MIN_VALUE;
+    private boolean awaitsReport;
+    private boolean pingsRarely;
+    private boolean wasLastPingPunctual;
+    private long sendUntilNanos = Long.MAX_VALUE;
+
     private boolean mayHaveMovedUnlogged;
     private boolean knowsFeatures;
     private boolean closing;
@@ -149,12 +160,60 @@ final class Client {
         return openedAtNanos;
     }
 
-    void onRequest(long nowNanos) {
+    void onRequest(long nowNanos, boolean isPing) {
+        if (isPing) {
+            boolean isLate = nowNanos - lastRequestNanos > timeoutNanos() * 2 / 5;
+            // One late ping after a punctual one may only have waited for a paused server.
+            pingsRarely = isLate && !wasLastPingPunctual;
+            wasLastPingPunctual = !isLate;
+        }
         lastRequestNanos = nowNanos;
+    }
+
+    /// Whether the last two pings, or the only one, came long after a third of the timeout, when stock clients ping.
+    boolean pingsRarely() {
+        return pingsRarely;
     }
 
     long lastRequestNanos() {
         return lastRequestNanos;
+    }
+
+    long timeoutNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    }
+
+    /// Until when the client may be sent messages, by the rule of {@link Confirmations}.
+    long sendUntilNanos() {
+        return sendUntilNanos;
+    }
+
+    /// Returns whether this is the first touch since the last report.
+    boolean onTouched(long nowNanos) {
+        boolean isFirst = !awaitsReport;
+        touchedNanos = nowNanos;
+        awaitsReport = true;
+        return isFirst;
+    }
+
+    /// The time of the last touch, for a report.
+    long takeActivity() {
+        awaitsReport = false;
+        return touchedNanos;
+    }
+
+    boolean isReported() {
+        return !awaitsReport && touchedNanos >= lastRequestNanos;
+    }
+
+    void confirm(long activeNanos, long untilNanos) {
+        confirmedNanos = activeNanos;
+        sendUntilNanos = untilNanos;
+    }
+
+    /// Whether a quorum knows of the client's last request.
+    boolean isConfirmed() {
+        return confirmedNanos >= lastRequestNanos;
     }
 
     Ownership ownership() {

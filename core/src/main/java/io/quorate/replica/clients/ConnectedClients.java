@@ -13,6 +13,8 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Change;
 import io.quorate.watch.Watches;
 import java.util.ArrayList;
@@ -32,15 +34,23 @@ final class ConnectedClients {
     private final Map<ConnectionId, Client> byConnection = new HashMap<>();
     private final Map<SessionId, Client> bySession = new HashMap<>();
     private final SessionAdmission admission;
+    private final ReplicaClock clock;
+    private final Confirmations confirmations;
     private Watches watches;
     private long identityBytes;
 
-    ConnectedClients(Settings settings, Outbox outbox, AuditReporter audit, SessionAdmission admission) {
+    ConnectedClients(ServerContext context, AuditReporter audit, SessionAdmission admission) {
         this.admission = admission;
-        this.settings = settings;
-        this.outbox = outbox;
+        settings = context.settings();
+        outbox = context.outbox();
+        clock = context.clock();
         this.audit = audit;
         watches = new Watches(settings.seed());
+        confirmations = new Confirmations(context, this);
+    }
+
+    Confirmations confirmations() {
+        return confirmations;
     }
 
     int count() {
@@ -101,10 +111,15 @@ final class ConnectedClients {
     }
 
     void send(Client client, ServerMessage message) {
-        outbox.emit(new Effect.SendToClient(client.connection(), message));
+        if (clock.nowNanos() <= client.sendUntilNanos() || !confirmations.withhold(client, message)) {
+            outbox.emit(new Effect.SendToClient(client.connection(), message));
+        }
     }
 
     void closeConnection(Client client, DisconnectReason reason, String detail) {
+        if (reason == DisconnectReason.CLOSED_BY_CLIENT) {
+            confirmations.flush(client);
+        }
         outbox.emit(new Effect.CloseConnection(client.connection(), reason, detail));
         remove(client);
     }
@@ -112,6 +127,7 @@ final class ConnectedClients {
     void remove(Client client) {
         endSaslExchange(client);
         audit.onDisconnect(client);
+        confirmations.remove(client);
         if (byConnection.remove(client.connection()) != null) {
             identityBytes -= client.identityBytes();
             admission.onRemoved(client);
@@ -144,6 +160,7 @@ final class ConnectedClients {
             outbox.emit(new Effect.CloseConnection(
                     client.connection(), DisconnectReason.NOT_SERVING, "the server has stopped serving"));
             endSaslExchange(client);
+            confirmations.remove(client);
         });
         byConnection.clear();
         bySession.clear();

@@ -98,12 +98,16 @@ final class Hold {
         closeIf(
                 client -> client.queue().stream().anyMatch(pending -> pending.request() instanceof Request.SetWatches),
                 "the leader was lost while the client restored its watches");
+        // After a pause of this server or a grown timeout, that third is used up, but the next leader is near.
+        long minNanos = settings.failover().leaderTimeoutNanos();
         clients.all().stream()
                 .map(client -> new Deadline(
                         Math.min(
                                 startedAtNanos + maxNanos,
-                                Math.max(sessionsRenewedNanos, client.openedAtNanos())
-                                        + timeoutNanos(client) / SESSION_TIMEOUT_DIVISOR),
+                                Math.max(
+                                        Math.max(sessionsRenewedNanos, client.openedAtNanos())
+                                                + client.timeoutNanos() / SESSION_TIMEOUT_DIVISOR,
+                                        startedAtNanos + Math.min(minNanos, client.timeoutNanos() / 6))),
                         client.connection()))
                 .sorted(Comparator.comparingLong(Deadline::nanos))
                 .forEach(deadlines::add);
@@ -118,10 +122,6 @@ final class Hold {
                 add(handshake);
             }
         }
-    }
-
-    private static long timeoutNanos(Client client) {
-        return TimeUnit.MILLISECONDS.toNanos(client.timeoutMillis());
     }
 
     // ---- holding
@@ -277,7 +277,7 @@ final class Hold {
         closeIf(client -> client.ownership() != Client.Ownership.OWNER, "the session may have moved to another server");
         // Clients leave a silent server after two thirds of the timeout, and ping long before that.
         closeIf(
-                client -> clock.nowNanos() - client.lastRequestNanos() > timeoutNanos(client) * 2 / 3,
+                client -> clock.nowNanos() - client.lastRequestNanos() > client.timeoutNanos() * 2 / 3,
                 "the client is silent and may have moved to another server");
         if (leader.hasObserverMaster() && !leader.logsSessionMoves()) {
             closeIf(client -> true, "the observer master does not track the moves of held sessions");

@@ -9,6 +9,7 @@ import io.quorate.operation.EagerAclCheck;
 import io.quorate.operation.Extensions;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
+import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -50,6 +51,7 @@ public final class RequestPipeline {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final ConnectedClients clients;
+    private final Confirmations confirmations;
     private final ClientMemory memory;
     private final SessionHandshakes handshakes;
     private final ClientAuthentication authentication;
@@ -74,7 +76,8 @@ public final class RequestPipeline {
         outbox = context.outbox();
         audit = new AuditReporter(settings, outbox);
         SessionAdmission admission = new SessionAdmission(context);
-        clients = new ConnectedClients(settings, outbox, audit, admission);
+        clients = new ConnectedClients(context, audit, admission);
+        confirmations = clients.confirmations();
         memory = new ClientMemory(context, clients);
         handshakes = new SessionHandshakes(context, clients, admission, memory);
         authentication = new ClientAuthentication(settings, outbox, clients);
@@ -90,6 +93,7 @@ public final class RequestPipeline {
         replies.setLeader(leader);
         if (hold == null) {
             serve(leader);
+            confirmations.open(leader, List.of(), this::onReleased);
         } else if (hold.catchUp(leader)) {
             resume(hold, leader);
         }
@@ -110,6 +114,12 @@ public final class RequestPipeline {
         for (Client client : clients.all()) {
             resentWrites += resend(client, leader);
         }
+        confirmations.open(
+                leader,
+                clients.all().stream()
+                        .filter(client -> !localSessions.contains(client.session()))
+                        .toList(),
+                this::onReleased);
         ended.release(this::onReleased, this::onHandshake);
         ended.report(resentWrites);
     }
@@ -130,6 +140,7 @@ public final class RequestPipeline {
 
     /// The leader is lost. Holds the clients for the next one if that is enabled and safe; otherwise closes them.
     public void hold() {
+        confirmations.onLeaderLost();
         if (hold != null) {
             hold.onLeaderLost();
         } else if (upstream != null && mayHoldAfter(upstream)) {
@@ -162,6 +173,7 @@ public final class RequestPipeline {
             hold = null;
         }
         upstream = null;
+        confirmations.onLeaderLost();
         clients.closeAll();
         audit.clear();
         handshakes.close();
@@ -227,6 +239,7 @@ public final class RequestPipeline {
     /// Ends the hold of clients that cannot wait longer. While serving, expires local sessions and retries deferred
     /// reads.
     public void onTick() {
+        confirmations.onTick();
         if (hold != null) {
             hold.expire();
             if (hold.isOver()) {
@@ -246,13 +259,13 @@ public final class RequestPipeline {
 
     public long wakeAtNanos() {
         if (hold != null) {
-            return hold.wakeAtNanos();
+            return Math.min(hold.wakeAtNanos(), confirmations.wakeAtNanos());
         }
         long expiryMillis = localSessions.nextExpiryMillis();
         long expiryNanos = upstream == null || expiryMillis == SessionTracker.NEVER
                 ? Long.MAX_VALUE
                 : TimeUnit.MILLISECONDS.toNanos(expiryMillis);
-        return Math.min(expiryNanos, throttle.wakeAtNanos(clock.nowNanos()));
+        return Math.min(Math.min(expiryNanos, confirmations.wakeAtNanos()), throttle.wakeAtNanos(clock.nowNanos()));
     }
 
     // ---- requests
@@ -288,7 +301,7 @@ public final class RequestPipeline {
         if (client == null || client.isClosing()) {
             return;
         }
-        client.onRequest(clock.nowNanos());
+        client.onRequest(clock.nowNanos(), xid == ClientCodec.PING_XID);
         if (upstream == null) {
             if (hold != null) {
                 hold.add(new Event.ClientRequest(connection, xid, received));
@@ -309,6 +322,9 @@ public final class RequestPipeline {
     private void admit(Client client, int xid, Request received, Upstream leader) {
         if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             leader.touch(client.session(), client.timeoutMillis());
+            if (confirmations.defer(client, xid, received)) {
+                return;
+            }
         }
         if (!throttle.deferIfNeeded(client, xid, received)) {
             process(client, xid, received);
@@ -439,11 +455,17 @@ public final class RequestPipeline {
         if (settings.service().newSessions() == NewSessions.UPGRADABLE
                 && localSessions.contains(session)
                 && Operations.needsGlobalSession(request)) {
+            confirmations.startTimeout(client);
             leader.write(session, 0, new Request.CreateSession(localSessions.upgrade(session)), List.of());
         }
     }
 
     // ---- results from the leader
+
+    /// The leader has confirmed the oldest {@link Upstream#renew}.
+    public void onRenewed() {
+        confirmations.onRenewed(this::onReleased);
+    }
 
     /// Completes the `count` oldest syncs.
     public void onSyncsCompleted(int count) {

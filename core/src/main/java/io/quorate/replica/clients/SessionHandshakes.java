@@ -113,6 +113,7 @@ final class SessionHandshakes {
         Client client = newClient(handshake, session, timeoutMillis, leader);
         clients.add(client);
         if (leader.acceptsWrites() && settings.service().newSessions() == NewSessions.GLOBAL) {
+            clients.confirmations().startTimeout(client);
             leader.write(session, 0, new Request.CreateSession(timeoutMillis), List.of());
         } else {
             localSessions.add(session, timeoutMillis, clock.nowMillis());
@@ -144,6 +145,7 @@ final class SessionHandshakes {
             accept(client);
         } else {
             pendingRevalidations.merge(session, 1, Integer::sum);
+            clients.confirmations().startTimeout(client);
             leader.revalidate(session, timeoutMillis);
         }
     }

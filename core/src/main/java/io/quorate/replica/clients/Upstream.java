@@ -37,4 +37,11 @@ public interface Upstream {
 
     /// Records activity of the session, which postpones its expiry.
     void touch(SessionId session, int timeoutMillis);
+
+    /// How long the leader keeps a session beyond its timeout; 0 if it does not confirm sessions.
+    int graceMillis();
+
+    /// Reports the touches so far. {@link RequestPipeline#onRenewed} is called when a quorum knows of them. Only for a
+    /// leader with a grace.
+    void renew();
 }

@@ -65,6 +65,7 @@ public final class Broadcast implements Upstream {
 
     private final AfterTxn localRevalidations = new AfterTxn();
     private final PendingSyncs pendingSyncs;
+    private final Renewals renewals;
     private final ContainerCleaner cleaner;
     private final GrowthGuard growth;
     private final WriteWarnings warnings;
@@ -90,9 +91,10 @@ public final class Broadcast implements Upstream {
         learners = proposals.learners();
         supervision =
                 new LearnerSupervision(settings, history, clock, outbox, learners, proposals::quorumConfigs, drop);
-        sessions = new GlobalSessions(settings, context.localSessions(), clock);
 
         pendingSyncs = new PendingSyncs(proposals::quorumConfigs, settings.self());
+        renewals = new Renewals(context, pipeline, learners, pendingSyncs);
+        sessions = new GlobalSessions(settings, context.localSessions(), clock, renewals::onExpiryChanged);
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         growth = new GrowthGuard(context);
         warnings = new WriteWarnings() {
@@ -114,15 +116,21 @@ public final class Broadcast implements Upstream {
         };
     }
 
-    /// Starts broadcasting in an established epoch. Every session gets a full timeout from now. Ephemeral znodes
-    /// whose session no longer exists are removed by a closeSession txn, so that all servers delete them.
+    public Renewals renewals() {
+        return renewals;
+    }
+
+    /// Starts broadcasting in an established epoch. Ephemeral znodes whose session no longer exists are removed by a
+    /// closeSession txn, so that all servers delete them.
     public void start(long epoch) {
+        renewals.start(epoch, sessions);
+        // Both quorums have the history, so a configuration that the previous leader proposed is committed.
+        membership.activate(membership.configurations().newest());
         proposals.start(history.tree().zxid());
         nextZxid = Zxid.startOf(epoch).next();
         pingAtNanos = clock.nowNanos();
         membership.writeConfigNode();
         Tree tree = history.tree();
-        sessions.start(tree);
         List<SessionId> orphanedOwners = new ArrayList<>();
         tree.ephemeralOwners().forEach(owner -> {
             if (tree.sessions().get(owner) == null) {
@@ -160,7 +168,10 @@ public final class Broadcast implements Upstream {
 
     public void onForwardedRequest(Learner learner, PeerMessage.Forward forward) {
         if (forward.request().op() == OpCode.SYNC) {
-            pendingSyncs.add(learner, history.lastLogged());
+            // An earlier write may have been dropped, and ZooKeeper's follower would reply to its client out of order.
+            if (!proposals.isClosed() && failure == null) {
+                pendingSyncs.add(learner, history.lastLogged());
+            }
             return;
         }
         ServerId server = learner.server();
@@ -300,11 +311,14 @@ public final class Broadcast implements Upstream {
     /// @return the reason to step down, or null
     @Nullable
     public Sentence confirmSyncs() {
-        pendingSyncs.checkPingReplies(learners);
-        if (pendingSyncs.needsPingRound()) {
-            pendingSyncs.onRoundStarted(supervision.ping());
+        do {
             pendingSyncs.checkPingReplies(learners);
-        }
+            if (pendingSyncs.needsPingRound()) {
+                pendingSyncs.onRoundStarted(supervision.ping());
+                pendingSyncs.checkPingReplies(learners);
+            }
+            // A confirmation releases requests, which may be syncs.
+        } while (renewals.confirmReports());
         pipeline.onSyncsCompleted(pendingSyncs.completeLocal(history.tree().zxid()));
         sendSyncReplies(pendingSyncs.completeForwarded(proposals.committed()));
         return failure;
@@ -317,6 +331,7 @@ public final class Broadcast implements Upstream {
     private void onApplied(LoggedTxn txn, Applied applied) {
         if (txn.txn() instanceof Txn.CloseSession) {
             sessions.onClosed(txn.header().session());
+            renewals.onSessionClosed(txn.header().session());
             growth.onSessionClosed(txn.header().session());
         }
         pipeline.onCommit(txn, applied);
@@ -327,6 +342,21 @@ public final class Broadcast implements Upstream {
     @Override
     public void touch(SessionId session, int timeoutMillis) {
         sessions.touch(session, timeoutMillis);
+    }
+
+    @Override
+    public int graceMillis() {
+        return settings.sessionGraceMillis();
+    }
+
+    @Override
+    public void renew() {
+        renewals.onReport(null);
+    }
+
+    public void onRenew(Learner learner, Map<SessionId, Integer> touched) {
+        touched.forEach(this::touch);
+        renewals.onReport(learner);
     }
 
     @Override
@@ -362,6 +392,8 @@ public final class Broadcast implements Upstream {
             return;
         }
         if (valid) {
+            // The commit then confirms the session, too.
+            renewals.publishChanges();
             append(session, SessionMove.CXID, SessionMove.TXN);
         }
         if (!proposals.isClosed() && failure == null) {
@@ -372,7 +404,7 @@ public final class Broadcast implements Upstream {
 
     @Override
     public boolean logsSessionMoves() {
-        return settings.failover().holdsClients() && !settings.standalone();
+        return graceMillis() > 0;
     }
 
     public SortedMap<Long, List<SessionId>> expiries() {

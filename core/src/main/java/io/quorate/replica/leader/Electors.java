@@ -12,8 +12,10 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.election.Election;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// The same holds for a voter that has another leader, or a better candidate: its vote was outdated.
 ///
 /// A designated leader has no electors, and a vote can be lost. So a leader also steps down if a quorum was
-/// connected, and then is not for as long as a handover may take.
+/// connected, and then is not for as long as a handover may take. And it does if its learners are silent while another
+/// voter keeps looking, which it could lead with.
 public final class Electors {
     private final Settings settings;
     private final Election election;
@@ -32,6 +35,10 @@ public final class Electors {
     private final ReplicaClock clock;
     private final Collection<Learner> learners;
     private final long electedAtNanos;
+    private final long patienceNanos;
+
+    /// When each voter was first seen looking.
+    private final Map<ServerId, Long> lookingSinceNanos = new TreeMap<>();
 
     /// The electors that have started another election, or have another leader or candidate.
     private final Set<ServerId> lost = new TreeSet<>();
@@ -39,7 +46,8 @@ public final class Electors {
     private @Nullable Sentence lastLoss;
     private long giveUpAtNanos = Long.MAX_VALUE;
 
-    public Electors(ServerContext context, Collection<Learner> learners) {
+    public Electors(ServerContext context, Collection<Learner> learners, long patienceNanos) {
+        this.patienceNanos = patienceNanos;
         settings = context.settings();
         election = context.election();
         membership = context.membership();
@@ -53,6 +61,9 @@ public final class Electors {
     /// @return the reason to step down, or null
     @Nullable
     public Sentence onNotification(ServerId voter, ElectionNotification notification, boolean awaitsLearnerInfo) {
+        if (notification.state() == ServerState.LOOKING && keepsLookingInVain(voter)) {
+            return Sentence.of("its followers are silent, and server %s is looking for a leader", voter);
+        }
         if (!election.isElectedBy(voter)) {
             return null;
         }
@@ -76,6 +87,15 @@ public final class Electors {
                 && waitMillis >= 0
                 && clock.nowNanos() - electedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
         return hasWaited ? looksAgain : null;
+    }
+
+    private boolean keepsLookingInVain(ServerId voter) {
+        if (!membership.config().isVoter(voter)) {
+            return false;
+        }
+        long sinceNanos = lookingSinceNanos.computeIfAbsent(voter, ignored -> clock.nowNanos());
+        return clock.nowNanos() - sinceNanos >= patienceNanos
+                && learners.stream().allMatch(learner -> learner.isInactiveSince(clock.nowNanos() - patienceNanos));
     }
 
     /// Call after each event: votes and links use different connections, so they change in any order.

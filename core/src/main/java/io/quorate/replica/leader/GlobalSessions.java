@@ -11,9 +11,9 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.session.LocalSessions;
 import io.quorate.session.RecentlyClosedSessions;
 import io.quorate.session.SessionTracker;
-import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.ObjLongConsumer;
 
 /// The leader's view of the global sessions: whether each is alive, and through which server it may write.
 ///
@@ -23,22 +23,35 @@ import java.util.SortedMap;
 /// A session belongs to a server, not to its link, so that the server can keep its clients while it reconnects. The
 /// leader closes a server's former link when the new one arrives.
 public final class GlobalSessions {
+    /// With a grace, expiry times are rounded to this part of a tick, so that both together stay within one tick.
+    private static final int BUCKETS_PER_TICK = 8;
+
     private final Settings settings;
+    private final int graceMillis;
     private final LocalSessions localSessions;
     private final ReplicaClock clock;
     private final SessionTracker tracker;
     private final RecentlyClosedSessions recentlyClosed = new RecentlyClosedSessions();
 
-    public GlobalSessions(Settings settings, LocalSessions localSessions, ReplicaClock clock) {
+    /// @param onTouched called with the new expiry time when a touch has changed it
+    public GlobalSessions(
+            Settings settings, LocalSessions localSessions, ReplicaClock clock, ObjLongConsumer<SessionId> onTouched) {
         this.settings = settings;
         this.localSessions = localSessions;
         this.clock = clock;
-        tracker = new SessionTracker(settings.tickMillis());
+        graceMillis = settings.sessionGraceMillis();
+        int bucketMillis =
+                graceMillis > 0 ? Math.max(1, settings.tickMillis() / BUCKETS_PER_TICK) : settings.tickMillis();
+        tracker = new SessionTracker(bucketMillis, onTouched);
     }
 
-    /// Gives every session a full timeout from now, regardless of its expiry time under the previous leader.
-    public void start(Tree tree) {
-        tree.sessions().forEach(entry -> tracker.add(entry.getKey(), entry.getValue(), clock.nowMillis()));
+    /// Gives the session a full timeout from now.
+    public void add(SessionId session, int timeoutMillis) {
+        tracker.add(session, timeoutMillis, clock.nowMillis() + graceMillis);
+    }
+
+    void setExpiry(SessionId session, long expiryMillis) {
+        tracker.setExpiry(session, expiryMillis);
     }
 
     /// Checks whether the session may write through `from`, and starts tracking a new session.
@@ -46,7 +59,7 @@ public final class GlobalSessions {
     /// @return `OK`, or the error for the write
     public ErrorCode checkWrite(SessionId session, Request request, ServerId from) {
         if (request instanceof Request.CreateSession(int timeoutMillis)) {
-            tracker.add(session, timeoutMillis, clock.nowMillis());
+            add(session, timeoutMillis);
             tracker.setOwner(session, from.value());
             return ErrorCode.OK;
         }
@@ -82,7 +95,7 @@ public final class GlobalSessions {
     }
 
     boolean touch(SessionId session, int timeoutMillis) {
-        return tracker.touch(session, timeoutMillis, clock.nowMillis());
+        return tracker.touch(session, timeoutMillis, clock.nowMillis() + graceMillis);
     }
 
     /// Touches the session and makes `owner` its owner.

@@ -2,12 +2,15 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
+import io.quorate.replica.state.LeaderTimeout;
 import io.quorate.replica.state.ListeningTime;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Oracle;
@@ -33,6 +36,8 @@ public final class Heartbeats {
     private final DiskWatchdog disk;
     private final ReplicaClock clock;
     private final ListeningTime listening;
+    private final LeaderTimeout leaderTimeout;
+    private final Renewals renewals;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final OutstandingProposals proposals;
@@ -44,8 +49,15 @@ public final class Heartbeats {
 
     private List<ServerId> inSync = List.of();
     private long dueAtNanos = Long.MIN_VALUE;
+    private long quorumContactNanos;
 
-    public Heartbeats(ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals) {
+    /// When a voter last reported that it does not follow this leader.
+    private long desertedAtNanos = Long.MIN_VALUE;
+
+    public Heartbeats(
+            ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, Renewals renewals) {
+        this.renewals = renewals;
+        leaderTimeout = context.leaderTimeout();
         settings = context.settings();
         history = context.history();
         membership = context.membership();
@@ -57,7 +69,8 @@ public final class Heartbeats {
         this.pipeline = pipeline;
         this.proposals = proposals;
         learners = proposals.learners();
-        withoutQuorum = new Silence(listening, settings.failover().leaderTimeoutNanos());
+        withoutQuorum =
+                new Silence(listening, leaderTimeout, settings.failover().leaderTimeoutNanos());
         boolean fast = settings.failover().detectsSilence() && !settings.standalone();
         intervalNanos = fast ? Math.min(settings.failover().heartbeatNanos(), halfTickNanos()) : halfTickNanos();
     }
@@ -69,6 +82,7 @@ public final class Heartbeats {
     /// The epoch is established.
     public void start() {
         withoutQuorum.restart();
+        quorumContactNanos = clock.nowNanos();
         dueAtNanos = clock.nowNanos() + intervalNanos;
         pipeline.onSessionsRenewed(clock.nowNanos());
         updateInSync();
@@ -77,7 +91,8 @@ public final class Heartbeats {
     /// The learner has been sent UPTODATE.
     public void onUpToDate(Learner learner) {
         if (learner.takesPartInFailover() && settings.failover().detectsSilence()) {
-            learner.startHeartbeats(new Silence(listening, settings.failover().leaderTimeoutNanos()));
+            learner.startHeartbeats(
+                    new Silence(listening, leaderTimeout, settings.failover().leaderTimeoutNanos()));
         }
         updateInSync();
     }
@@ -92,6 +107,8 @@ public final class Heartbeats {
     @Nullable
     public Sentence beat() {
         dueAtNanos = clock.nowNanos() + intervalNanos;
+        quorumContactNanos = Math.max(quorumContactNanos, lastQuorumContactNanos());
+        renewals.onHeartbeat(quorumContactNanos);
         for (Learner learner : learners) {
             if (learner.getsHeartbeats() && intervalNanos < halfTickNanos()) {
                 learner.nextPingNumber();
@@ -100,7 +117,7 @@ public final class Heartbeats {
         }
         updateInSync();
         if (settings.failover().holdsClients()) {
-            pipeline.onSessionsRenewed(lastQuorumContactNanos());
+            pipeline.onSessionsRenewed(quorumContactNanos);
         }
         return settings.failover().detectsSilence() && !oracle.applies() ? checkQuorum() : null;
     }
@@ -112,7 +129,33 @@ public final class Heartbeats {
             withoutQuorum.restart();
         }
         boolean lost = connected ? !isQuorumWith(learner -> !learner.isSilent()) : withoutQuorum.isTooLong();
+        if (lost && connected) {
+            leaderTimeout.onSilence(null, quorumContactNanos);
+        }
         return lost ? Sentence.of("a quorum no longer answers") : null;
+    }
+
+    public void onNotification(ServerId from, ElectionNotification notification) {
+        if (membership.configurations().isVoter(from)
+                && (notification.state() == ServerState.LOOKING
+                        || !notification.vote().leader().equals(settings.self()))) {
+            desertedAtNanos = clock.nowNanos();
+        }
+    }
+
+    /// A voter that has left returns only to a leader with a quorum, so waiting for it is useless. A leader finds this
+    /// after a pause, and its clients are better served by the next one.
+    ///
+    /// @return the reason to step down, or null
+    @Nullable
+    public Sentence checkDeserted() {
+        if (desertedAtNanos <= clock.nowNanos() - settings.failover().leaderTimeoutNanos()
+                || oracle.applies()
+                || isQuorumWith(learner -> true)) {
+            return null;
+        }
+        leaderTimeout.onSilence(null, quorumContactNanos);
+        return Sentence.of("its followers have left");
     }
 
     /// No other leader was elected before this time, so no session can expire earlier than its timeout after it.

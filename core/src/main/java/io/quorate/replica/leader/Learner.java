@@ -53,6 +53,7 @@ public final class Learner {
     private boolean supportsLongCounters;
     private boolean reportsTxnLimit;
     private boolean supportsFailover;
+    private boolean keepsExpiries;
 
     /// Null unless the learner gets heartbeats.
     private @Nullable Silence silence;
@@ -163,6 +164,15 @@ public final class Learner {
 
     boolean supportsFailover() {
         return supportsFailover;
+    }
+
+    void markKeepsExpiries() {
+        keepsExpiries = true;
+    }
+
+    /// Whether the learner is up to date and keeps a copy of the expiry times.
+    boolean keepsExpiries() {
+        return keepsExpiries && stage == Stage.ACTIVE;
     }
 
     void startHeartbeats(Silence timer) {

@@ -117,6 +117,13 @@ public final class ObserverMaster {
                 outbox.warn("Observer %s sent a session packet before it was synchronized; the packet is ignored"
                         .formatted(observer.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> touched.forEach(leader::touch);
+            case PeerMessage.Renew(var touched) -> {
+                touched.forEach(leader::touch);
+                leader.renew(link);
+            }
+            case PeerMessage.FormerExpiries ignored -> {
+                // Only voters keep them.
+            }
             case PeerMessage.Revalidate request -> leader.revalidate(link, request);
             case PeerMessage.Forward request -> leader.forward(link, request);
             case PeerMessage.HandOverRequest ignored ->
@@ -147,7 +154,9 @@ public final class ObserverMaster {
         send(
                 observer,
                 observer.leaderInfo(
-                        epoch, leader.supportsExtensions(), new PeerMessage.Failover(0, leader.logsSessionMoves())));
+                        epoch,
+                        leader.supportsExtensions(),
+                        new PeerMessage.Failover(0, leader.logsSessionMoves(), leader.graceMillis())));
     }
 
     private void onAckEpoch(Learner observer, PeerMessage.AckEpoch ack) {
@@ -231,6 +240,16 @@ public final class ObserverMaster {
                 pipeline.onSessionMoved(session);
             }
             reply(origin, new PeerMessage.Revalidated(session, valid));
+        }
+    }
+
+    /// Routes the leader's confirmation to the local clients or the observer that has reported.
+    public void onRenewed() {
+        LinkId origin = leader.onRenewed();
+        if (RequestForwarding.LOCAL.equals(origin)) {
+            pipeline.onRenewed();
+        } else if (origin != null) {
+            reply(origin, new PeerMessage.Renewed());
         }
     }
 

@@ -36,6 +36,7 @@ final class PendingSyncs {
     private final Map<LinkId, Long> awaitedPings = new HashMap<>();
     private long roundsStarted;
     private long roundsConfirmed;
+    private long roundsRequested;
 
     /// Set if the learners pinged in the current round no longer form a quorum, but the connected learners do.
     private boolean mustRestartRound;
@@ -61,10 +62,20 @@ final class PendingSyncs {
         return !localSyncs.isEmpty() || !learnerSyncs.isEmpty();
     }
 
+    /// Asks for a round of pings that starts after now, and returns its number.
+    long requestRound() {
+        roundsRequested = roundsStarted + 1;
+        return roundsRequested;
+    }
+
+    boolean isConfirmed(long round) {
+        return round <= roundsConfirmed;
+    }
+
     /// Whether a round of pings should be sent now.
     boolean needsPingRound() {
         return (roundsStarted == roundsConfirmed || mustRestartRound)
-                && (needsPingRound(localSyncs) || needsPingRound(learnerSyncs));
+                && (roundsRequested > roundsConfirmed || needsPingRound(localSyncs) || needsPingRound(learnerSyncs));
     }
 
     private boolean needsPingRound(ArrayDeque<PendingSync> syncs) {

@@ -7,6 +7,8 @@ import io.quorate.operation.RequestSize;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Settings;
@@ -33,13 +35,14 @@ public final class LeaderLink {
     private final LeaderSuspicion suspicion;
     private final Redials redials = new Redials();
     private LinkId link;
+    private boolean hasLeaderInfo;
     private boolean upToDate;
     private long deadlineNanos;
     private long contactByNanos;
 
-    /// @param contactByNanos LEADERINFO must arrive by this time
+    /// @param patienceNanos LEADERINFO must arrive within this time; `Long.MAX_VALUE` if only `initLimit` applies
     /// @param onTimeout called with the reason when the learner should stop following
-    public LeaderLink(ServerContext context, LearnerRole role, long contactByNanos, Consumer<Sentence> onTimeout) {
+    public LeaderLink(ServerContext context, LearnerRole role, long patienceNanos, Consumer<Sentence> onTimeout) {
         settings = context.settings();
         clock = context.clock();
         outbox = context.outbox();
@@ -48,9 +51,9 @@ public final class LeaderLink {
         linkIds = context::nextOutgoingLink;
         this.role = role;
         leader = role.master();
-        this.contactByNanos = contactByNanos;
+        contactByNanos = clock.after(patienceNanos);
         this.onTimeout = onTimeout;
-        suspicion = new LeaderSuspicion(context, leader);
+        suspicion = new LeaderSuspicion(context, leader, patienceNanos);
         link = linkIds.get();
     }
 
@@ -87,6 +90,7 @@ public final class LeaderLink {
     }
 
     public void onLeaderInfo(PeerMessage.@Nullable Failover failover) {
+        hasLeaderInfo = true;
         contactByNanos = Long.MAX_VALUE;
         if (failover != null) {
             suspicion.setLeaderTimeout(failover.timeoutMillis());
@@ -116,18 +120,31 @@ public final class LeaderLink {
 
     public void onNotification(ServerId from, ElectionNotification notification) {
         suspicion.onNotification(from, notification);
-        leaveIfLeaderIsGone();
+        Vote vote = notification.vote();
+        if (!hasLeaderInfo
+                && from.equals(leader)
+                && role.knowsLeader()
+                && notification.state() == ServerState.LOOKING
+                && !vote.leader().equals(leader)
+                && vote.round() >= election.vote().round()) {
+            onTimeout.accept(Sentence.of("leader %s votes for another server", leader));
+        } else {
+            leaveIfLeaderIsGone();
+        }
     }
 
-    /// A successor that has ended is not dialed until the time for a handover is over.
+    /// A leader that has ended is not dialed until the time is over. With a longer time, as after a start, the
+    /// connection may only have been replaced by one in the other direction.
     public void onPeerLost(ServerId peer) {
-        if (peer.equals(leader) && contactByNanos != Long.MAX_VALUE) {
+        if (peer.equals(leader)
+                && contactByNanos <= clock.after(settings.failover().handOverNanos())) {
             onTimeout.accept(Sentence.of("the link to leader %s broke", leader));
         }
     }
 
     private void leaveIfLeaderIsGone() {
         if (suspicion.isConfirmed()) {
+            suspicion.onLeft();
             // The election need not wait for its vote.
             election.onPeerLost(leader, clock.nowNanos());
             onTimeout.accept(Sentence.of("leader %s has sent nothing for %d ms", leader, suspicion.silentMillis()));

@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.state.LeaderTimeout;
 import io.quorate.replica.state.ListeningTime;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ReplicaClock;
@@ -31,17 +32,23 @@ public final class LeaderSuspicion {
     private final Membership membership;
     private final ReplicaClock clock;
     private final ListeningTime listening;
+    private final LeaderTimeout leaderTimeout;
+    private final long patienceNanos;
 
-    /// When each other voter last reported that it suspects the leader or is looking.
+    /// When each other voter last reported that it suspects the leader, is looking, or has another leader.
     private final Map<ServerId, Long> lostAtNanos = new TreeMap<>();
 
     private Silence silence;
     private boolean leaderSendsHeartbeats;
     private boolean upToDate;
+    private boolean leaderHasLeft;
     private long askedByVoterUntilNanos = Long.MIN_VALUE;
     private long checkAtNanos;
 
-    public LeaderSuspicion(ServerContext context, ServerId leader) {
+    /// @param patienceNanos before UPTODATE, the silence after which a looking voter counts as suspecting the leader
+    LeaderSuspicion(ServerContext context, ServerId leader, long patienceNanos) {
+        this.patienceNanos = patienceNanos;
+        leaderTimeout = context.leaderTimeout();
         self = context.settings().self();
         this.leader = leader;
         settings = context.settings().failover();
@@ -49,7 +56,7 @@ public final class LeaderSuspicion {
         membership = context.membership();
         clock = context.clock();
         listening = context.listening();
-        silence = new Silence(listening, settings.leaderTimeoutNanos());
+        silence = new Silence(listening, leaderTimeout, settings.leaderTimeoutNanos());
         checkAtNanos = settings.detectsSilence() ? clock.nowNanos() + settings.heartbeatNanos() : Long.MAX_VALUE;
     }
 
@@ -57,7 +64,9 @@ public final class LeaderSuspicion {
     public void setLeaderTimeout(int timeoutMillis) {
         leaderSendsHeartbeats = timeoutMillis > 0 && settings.detectsSilence();
         silence = new Silence(
-                listening, Math.max(settings.leaderTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis)));
+                listening,
+                leaderTimeout,
+                Math.max(settings.leaderTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis)));
     }
 
     /// Heartbeats begin now, if the leader sends any.
@@ -69,6 +78,7 @@ public final class LeaderSuspicion {
     }
 
     public void onPacket() {
+        leaderHasLeft = false;
         if (upToDate) {
             silence.onPacket();
         } else {
@@ -79,10 +89,15 @@ public final class LeaderSuspicion {
     public void onNotification(ServerId from, ElectionNotification notification) {
         boolean suspects =
                 notification.suspectsLeader() && notification.vote().leader().equals(leader);
-        if (suspects) {
+        boolean waits = notification.state() == ServerState.LOOKING
+                && TimeUnit.MILLISECONDS.toNanos(silence.millis()) >= patienceNanos;
+        if (suspects || waits) {
             askedByVoterUntilNanos = clock.nowNanos() + validNanos();
         }
-        if (membership.configurations().isVoter(from) && (suspects || notification.state() == ServerState.LOOKING)) {
+        boolean hasLeft = notification.state() == ServerState.LOOKING
+                || !notification.vote().leader().equals(leader);
+        leaderHasLeft |= hasLeft && from.equals(leader);
+        if (membership.configurations().isVoter(from) && (suspects || hasLeft)) {
             lostAtNanos.put(from, clock.nowNanos());
         } else {
             lostAtNanos.remove(from);
@@ -112,7 +127,8 @@ public final class LeaderSuspicion {
     /// A learner that is not synchronized yet gets no heartbeats, so it only joins the suspicion of others.
     public boolean isSuspected() {
         boolean expectsPackets = upToDate ? leaderSendsHeartbeats : clock.nowNanos() < askedByVoterUntilNanos;
-        return expectsPackets && silence.isTooLong();
+        // If the leader itself says so, the silence is no pause.
+        return expectsPackets && (silence.isTooLong() || (leaderHasLeft && silence.exceedsMinimum()));
     }
 
     /// Whether this server should stop following.
@@ -127,6 +143,13 @@ public final class LeaderSuspicion {
             }
         });
         return !isVoter() || membership.configurations().isQuorum(servers);
+    }
+
+    /// This server leaves because of the silence.
+    void onLeft() {
+        if (upToDate) {
+            leaderTimeout.onSilence(leader, clock.nowNanos() - TimeUnit.MILLISECONDS.toNanos(silence.millis()));
+        }
     }
 
     private boolean isVoter() {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Forwards the requests of a learner's clients and observers to the leader, and routes the replies back. Session
 /// touches are collected for the next ping reply.
@@ -33,8 +34,11 @@ public final class RequestForwarding implements Upstream {
 
     private final ArrayDeque<AnsweredSync> answeredSyncs = new ArrayDeque<>();
 
+    /// The origins of the reports that the leader has not confirmed, oldest first.
+    private final ArrayDeque<LinkId> unconfirmedReports = new ArrayDeque<>();
+
     private boolean supportsExtensions;
-    private boolean logsSessionMoves;
+    private PeerMessage.@Nullable Failover failover;
     private boolean hasObserverMaster;
 
     public RequestForwarding(Consumer<PeerMessage.FromLearner> leader) {
@@ -60,13 +64,19 @@ public final class RequestForwarding implements Upstream {
         return hasObserverMaster;
     }
 
-    public void setLogsSessionMoves(boolean logs) {
-        logsSessionMoves = logs;
+    /// @param announced null if the leader runs ZooKeeper or an early release
+    public void setFailover(PeerMessage.@Nullable Failover announced) {
+        failover = announced;
+    }
+
+    @Override
+    public int graceMillis() {
+        return failover == null ? 0 : failover.graceMillis();
     }
 
     @Override
     public boolean logsSessionMoves() {
-        return logsSessionMoves;
+        return failover != null && failover.logsSessionMoves();
     }
 
     @Override
@@ -116,6 +126,16 @@ public final class RequestForwarding implements Upstream {
         touched.touch(session, timeoutMillis);
     }
 
+    @Override
+    public void renew() {
+        renew(LOCAL);
+    }
+
+    public void renew(LinkId origin) {
+        unconfirmedReports.add(origin);
+        leader.accept(new PeerMessage.Renew(drainTouched()));
+    }
+
     /// The sessions touched since the last call, with their timeouts in milliseconds.
     public Map<SessionId, Integer> drainTouched() {
         return touched.drain();
@@ -138,6 +158,11 @@ public final class RequestForwarding implements Upstream {
         }
         move.heldRequests().forEach(held -> forward(held.from(), held.packet()));
         return move.origin();
+    }
+
+    /// The leader has confirmed the oldest report. Returns its origin; null if there was none.
+    public @Nullable LinkId onRenewed() {
+        return unconfirmedReports.poll();
     }
 
     /// The leader has answered the oldest sync. It had committed all txns up to `committed` before.

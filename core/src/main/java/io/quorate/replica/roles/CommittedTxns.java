@@ -12,6 +12,7 @@ import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.replica.state.AfterTxn;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.session.ExpiryTable;
 import io.quorate.tree.Applied;
 import java.util.function.Consumer;
 
@@ -22,6 +23,7 @@ final class CommittedTxns {
     private final RequestPipeline pipeline;
     private final RequestForwarding forwarding;
     private final ObserverMaster observers;
+    private final ExpiryTable expiries;
     private final DigestCheck digests;
     private final Consumer<Sentence> onMismatch;
     private final AfterTxn revalidations = new AfterTxn();
@@ -34,6 +36,7 @@ final class CommittedTxns {
             ObserverMaster observers,
             Consumer<Sentence> onMismatch) {
         history = context.history();
+        expiries = context.expiries();
         this.pipeline = pipeline;
         this.forwarding = forwarding;
         this.observers = observers;
@@ -75,6 +78,8 @@ final class CommittedTxns {
     private void onApplied(LoggedTxn txn, Applied applied) {
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
             forwarding.touch(txn.header().session(), timeoutMillis);
+        } else if (txn.txn() instanceof Txn.CloseSession) {
+            expiries.remove(txn.header().session());
         }
         pipeline.onCommit(txn, applied);
         observers.onApplied(txn);

@@ -102,8 +102,8 @@ public final class Following implements Role {
 
     private @Nullable Sentence failure;
 
-    /// @param contactByNanos LEADERINFO must arrive by this time
-    Following(ServerContext context, RequestPipeline pipeline, ServerId elected, long contactByNanos) {
+    /// @param patienceNanos LEADERINFO must arrive within this time; `Long.MAX_VALUE` if only `initLimit` applies
+    Following(ServerContext context, RequestPipeline pipeline, ServerId elected, long patienceNanos) {
         this.context = context;
 
         settings = context.settings();
@@ -113,7 +113,7 @@ public final class Following implements Role {
         this.pipeline = pipeline;
         role = new LearnerRole(settings.self(), context.membership(), elected, context.nextMaster(elected));
         leader = role.master();
-        link = new LeaderLink(context, role, contactByNanos, this::fail);
+        link = new LeaderLink(context, role, patienceNanos, this::fail);
         forwarding = new RequestForwarding(link::forward);
         forwarding.setHasObserverMaster(!role.knowsLeader());
         observers = new ObserverMaster(context, pipeline, forwarding);
@@ -330,6 +330,8 @@ public final class Following implements Role {
                 }
             }
             case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;
+            case PeerMessage.Expiries expiries -> context.expiries().apply(expiries);
+            case PeerMessage.Renewed ignored -> observers.onRenewed();
             case PeerMessage.Synced ignored -> forwarding.onSyncReply(proposals.committed());
             case PeerMessage.Inform(LoggedTxn txn) -> onInform(txn);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId designated) -> {
@@ -370,8 +372,7 @@ public final class Following implements Role {
         forwarding.setSupportsExtensions(info.extensions());
         link.onLeaderInfo(info.failover());
         leaderSupportsFailover = info.failover() != null;
-        forwarding.setLogsSessionMoves(
-                info.failover() != null && info.failover().logsSessionMoves());
+        forwarding.setFailover(info.failover());
         if (epoch < history.acceptedEpoch()) {
             fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
@@ -500,6 +501,11 @@ public final class Following implements Role {
         if (!isSnapshotDeferred()) {
             context.clearSnapshotRequest();
         }
+        if (forwarding.graceMillis() > 0 && !role.isObserver()) {
+            context.expiries().packets().forEach(part -> send(new PeerMessage.FormerExpiries(part)));
+        }
+        // From now on the leader renews sessions, and the old table would not show it.
+        context.expiries().clear();
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
     }
 

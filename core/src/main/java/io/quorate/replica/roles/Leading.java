@@ -74,8 +74,10 @@ public final class Leading implements Role {
     private final Electors electors;
     private final Admissions admissions;
 
-    /// After a handover, a quorum must have connected by this time.
+    /// A quorum must have connected by this time.
     private final long contactByNanos;
+
+    private final boolean isSuccessor;
 
     private final BiConsumer<Learner, PeerMessage.LearnerInfo> admit = this::admit;
 
@@ -88,9 +90,12 @@ public final class Leading implements Role {
     /// Set while a restored snapshot is being written. No client is served and nothing is proposed.
     private boolean isRestoring;
 
-    Leading(ServerContext context, RequestPipeline pipeline, long contactByNanos) {
+    /// @param patienceNanos how long to wait for a quorum; `Long.MAX_VALUE` if only `initLimit` applies
+    /// @param isSuccessor whether the former leader has handed over to this server
+    Leading(ServerContext context, RequestPipeline pipeline, long patienceNanos, boolean isSuccessor) {
         this.context = context;
-        this.contactByNanos = contactByNanos;
+        this.isSuccessor = isSuccessor;
+        contactByNanos = context.clock().after(patienceNanos);
         settings = context.settings();
         history = context.history();
         membership = context.membership();
@@ -109,9 +114,9 @@ public final class Leading implements Role {
         synchronizer =
                 new LearnerSynchronizer(context, learners.values(), this::finishSync, this::synchronize, this::drop);
         broadcast = new Broadcast(context, pipeline, proposals, this::drop);
-        heartbeats = new Heartbeats(context, pipeline, proposals);
+        heartbeats = new Heartbeats(context, pipeline, proposals, broadcast.renewals());
         handOver = new HandOver(context, proposals, heartbeats);
-        electors = new Electors(context, learners.values());
+        electors = new Electors(context, learners.values(), patienceNanos);
         admissions = new Admissions(context, learners.values(), heartbeats);
         newLeaderAcks.add(settings.self());
     }
@@ -153,6 +158,8 @@ public final class Leading implements Role {
             case Event.NotificationReceived(ServerId from, var notification) -> {
                 if (phase != Phase.BROADCAST) {
                     failure = electors.onNotification(from, notification, phase == Phase.DISCOVERY);
+                } else {
+                    heartbeats.onNotification(from, notification);
                 }
             }
             case Event.SnapshotInstalled ignored -> {
@@ -191,6 +198,9 @@ public final class Leading implements Role {
         }
         if (failure == null && phase != Phase.BROADCAST) {
             failure = electors.check(phase == Phase.DISCOVERY);
+        }
+        if (failure == null && phase == Phase.BROADCAST && !proposals.isClosed()) {
+            failure = heartbeats.checkDeserted();
         }
         if (failure == null && phase == Phase.BROADCAST) {
             broadcast.commit();
@@ -236,6 +246,8 @@ public final class Leading implements Role {
                 outbox.warn("Learner %s sent a session packet before it was synchronized; the packet is ignored"
                         .formatted(learner.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.onPingReply(learner, touched);
+            case PeerMessage.Renew(var touched) -> broadcast.onRenew(learner, touched);
+            case PeerMessage.FormerExpiries(var part) -> broadcast.renewals().onExpiries(learner, part);
             case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
             case PeerMessage.Forward forward -> broadcast.onForwardedRequest(learner, forward);
             case PeerMessage.HandOverRequest ignored
@@ -315,8 +327,8 @@ public final class Leading implements Role {
 
     private void sendLeaderInfo(Learner learner) {
         learner.setStage(Learner.Stage.EPOCH_PROPOSED);
-        var failover =
-                new PeerMessage.Failover(settings.failover().leaderTimeoutMillis(), broadcast.logsSessionMoves());
+        var failover = new PeerMessage.Failover(
+                settings.failover().leaderTimeoutMillis(), broadcast.logsSessionMoves(), broadcast.graceMillis());
         send(learner, learner.leaderInfo(discovery.epoch(), settings.writes().extensions(), failover));
     }
 
@@ -428,8 +440,6 @@ public final class Leading implements Role {
         context.markSynchronized();
         context.clearSnapshotRequest();
         context.election().adoptEpoch(discovery.epoch());
-        // Both quorums have the history, so a configuration that the previous leader proposed is committed.
-        membership.activate(membership.configurations().newest());
         broadcast.start(discovery.epoch());
         heartbeats.start();
         awaitsQuorumContact = settings.service().leaderServes();
@@ -452,6 +462,7 @@ public final class Leading implements Role {
                 learner.onTransferProgress(clock.nowNanos());
                 send(learner, new PeerMessage.UpToDate());
                 heartbeats.onUpToDate(learner);
+                broadcast.renewals().onUpToDate(learner);
             }
         }
     }
@@ -499,7 +510,7 @@ public final class Leading implements Role {
         }
         if (clock.nowNanos() >= phaseEndsAtNanos) {
             failure = phaseEndsAtNanos == contactByNanos
-                    ? Sentence.of("no quorum of followers connected after the handover")
+                    ? Sentence.of("no quorum of followers connected in time")
                     : Sentence.of("no quorum of followers synchronized within initLimit");
         } else if (mustLeaveForItsDisk()) {
             failure = Sentence.of("its disk does not complete writes");
@@ -514,7 +525,7 @@ public final class Leading implements Role {
     private boolean mustLeaveForItsDisk() {
         return phase == Phase.BROADCAST
                 ? context.disk().isStalled()
-                : contactByNanos != Long.MAX_VALUE && context.disk().isTooSlowToLead();
+                : isSuccessor && context.disk().isTooSlowToLead();
     }
 
     private void onBroadcastTick() {

@@ -152,26 +152,30 @@ public final class Looking implements Role {
                     ? new ReadOnly(settings, context.localSessions(), context.outbox(), pipeline, this)
                     : this;
         }
-        // The successor may have failed, or the others may have missed the handover.
-        long contactByNanos =
-                isHandOver ? clock.nowNanos() + settings.failover().handOverNanos() : Long.MAX_VALUE;
+        // The winner may have failed, or may not be able to receive. Its electors may have failed or left.
+        long patienceNanos = isHandOver
+                ? settings.failover().handOverNanos()
+                : context.leaderTimeout().startAttempt();
         return switch (election.state()) {
-            case LEADING -> new Leading(context, pipeline, contactByNanos);
-            case FOLLOWING, OBSERVING ->
-                new Following(context, pipeline, election.vote().leader(), Math.min(contactByNanos, answerByNanos()));
+            case LEADING -> new Leading(context, pipeline, patienceNanos, isHandOver);
+            case FOLLOWING, OBSERVING -> follow(isHandOver || answersSoon() ? patienceNanos : Long.MAX_VALUE);
             case LOOKING -> this;
         };
     }
 
-    /// A candidate that can send but not receive wins an election, and never learns of it. The next round is without
-    /// it. Only the first election after an epoch is cut short, so a slow candidate gets `initLimit` in the second.
-    /// ZooKeeper's always does: it writes a snapshot before it answers.
-    private long answerByNanos() {
-        boolean isCutShort = context.takeFirstElectionAfterEpoch()
-                && settings.failover().detectsSilence()
-                && election.hasChosenLookingCandidate()
+    private Role follow(long patienceNanos) {
+        if (designated == null && election.hasChangedItsVote()) {
+            // The candidate that had this vote may have won with it, and would wait for this server.
+            election.announceState();
+        }
+        return new Following(context, pipeline, election.vote().leader(), patienceNanos);
+    }
+
+    /// ZooKeeper's leader writes a snapshot before it answers, and a rejoining server waits for its admission.
+    private boolean answersSoon() {
+        return context.mayVote()
+                && !context.membership().isObserver()
                 && context.peerTxnLimits().hasReported(election.vote().leader());
-        return isCutShort ? clock.nowNanos() + settings.failover().handOverNanos() : Long.MAX_VALUE;
     }
 
     /// A damaged server waits `initLimit` before it gives up, because a recovered server may be starting.

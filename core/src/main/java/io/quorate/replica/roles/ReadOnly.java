@@ -116,4 +116,14 @@ public final class ReadOnly implements Role, Upstream {
     public void touch(SessionId session, int timeoutMillis) {
         // There is no leader to track global sessions.
     }
+
+    @Override
+    public int graceMillis() {
+        return 0;
+    }
+
+    @Override
+    public void renew() {
+        throw Invariant.violation("no leader to confirm sessions");
+    }
 }

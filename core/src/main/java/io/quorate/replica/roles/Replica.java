@@ -197,6 +197,7 @@ public final class Replica {
         ServerId from = event.from();
         ElectionNotification notification = event.notification();
         recordTxnLimit(from, notification.maxTxnBytes());
+        context.leaderTimeout().onNotification(from, notification);
         // Before the vote is counted, as the sender may know that this server must not vote.
         if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
             transitionTo(Looking.withoutVote(context, pipeline));

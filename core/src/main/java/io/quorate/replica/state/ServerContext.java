@@ -7,6 +7,7 @@ import io.quorate.replica.ObserverSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
+import io.quorate.session.ExpiryTable;
 import io.quorate.session.LocalSessions;
 import io.quorate.session.SessionIdGenerator;
 import io.quorate.zab.election.Election;
@@ -37,6 +38,8 @@ public final class ServerContext {
     private final Oracle oracle;
     private final DiskWatchdog disk;
     private final ListeningTime listening;
+    private final LeaderTimeout leaderTimeout;
+    private final ExpiryTable expiries = new ExpiryTable();
     private final SessionIdGenerator sessionIds;
     private final LocalSessions localSessions;
     private final SplittableRandom random;
@@ -44,7 +47,6 @@ public final class ServerContext {
 
     private boolean needsSnapshot;
     private boolean neededForQuorum;
-    private boolean wasSynchronized;
     private long maxAcceptedEpoch;
     private long lastOutgoingLink;
 
@@ -70,6 +72,7 @@ public final class ServerContext {
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
+        leaderTimeout = new LeaderTimeout(settings, history, clock);
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();
@@ -132,6 +135,14 @@ public final class ServerContext {
         return listening;
     }
 
+    public LeaderTimeout leaderTimeout() {
+        return leaderTimeout;
+    }
+
+    public ExpiryTable expiries() {
+        return expiries;
+    }
+
     public SessionIdGenerator sessionIds() {
         return sessionIds;
     }
@@ -150,14 +161,7 @@ public final class ServerContext {
             skipLiveSessionIds();
         }
         standing.onSynchronized();
-        wasSynchronized = true;
-    }
-
-    /// True only for the first call after each synchronization.
-    public boolean takeFirstElectionAfterEpoch() {
-        boolean isFirst = wasSynchronized;
-        wasSynchronized = false;
-        return isFirst;
+        leaderTimeout.onSynchronized();
     }
 
     /// Whether this server's history has diverged from the leader's, so that only a snapshot can repair it.

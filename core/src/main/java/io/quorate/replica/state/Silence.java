@@ -3,18 +3,20 @@ package io.quorate.replica.state;
 import java.util.concurrent.TimeUnit;
 
 /// Measures how long a peer has sent nothing. The timeout adapts to distance and load: it is at least twice the
-/// longest recent gap between two packets.
+/// longest recent gap between two packets, within the limits of {@link LeaderTimeout}.
 public final class Silence {
     /// A gap counts half after this time.
     private static final long HALF_LIFE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ListeningTime time;
+    private final LeaderTimeout learned;
     private final long minTimeoutNanos;
     private long lastPacketNanos;
     private long longestGapNanos;
     private long longestGapAtNanos;
 
-    public Silence(ListeningTime time, long minTimeoutNanos) {
+    public Silence(ListeningTime time, LeaderTimeout learned, long minTimeoutNanos) {
+        this.learned = learned;
         this.time = time;
         this.minTimeoutNanos = minTimeoutNanos;
         lastPacketNanos = time.nanos();
@@ -38,13 +40,23 @@ public final class Silence {
         return longestGapNanos >> Math.min(Long.SIZE - 1, (time.nanos() - longestGapAtNanos) / HALF_LIFE_NANOS);
     }
 
-    /// The time until the silence exceeds the timeout; not positive if it does.
+    /// The time until the silence may exceed the timeout; not positive if it does.
     public long remainingNanos() {
-        return lastPacketNanos + Math.max(minTimeoutNanos, 2 * recentGapNanos()) - time.nanos();
+        long silentNanos = time.nanos() - lastPacketNanos;
+        long grownNanos = Math.max(2 * recentGapNanos(), learned.afterPauseNanos());
+        // The limit takes a scan of all sessions, so it is computed only when it matters.
+        return silentNanos < minTimeoutNanos || silentNanos >= grownNanos
+                ? minTimeoutNanos - silentNanos
+                : Math.min(grownNanos, learned.maxNanos()) - silentNanos;
     }
 
     public boolean isTooLong() {
         return remainingNanos() <= 0;
+    }
+
+    /// Whether the silence would be too long if the timeout had not grown.
+    public boolean exceedsMinimum() {
+        return time.nanos() - lastPacketNanos >= minTimeoutNanos;
     }
 
     public long millis() {

@@ -211,10 +211,10 @@ public final class Election {
         return !searching && received != null && received.vote().leader().equals(currentVote.leader());
     }
 
-    /// Whether the leader was still looking when this server chose it.
-    public boolean hasChosenLookingCandidate() {
-        ReceivedVote received = thisRound.of(currentVote.leader());
-        return received != null && received.state() == ServerState.LOOKING;
+    /// Whether this server's last vote was for another server, which is not its leader.
+    public boolean hasChangedItsVote() {
+        ServerId candidate = proposal.leader();
+        return !candidate.equals(currentVote.leader()) && !candidate.equals(self) && !candidate.equals(NO_CANDIDATE);
     }
 
     /// After synchronization, the advertised vote carries the established epoch, so that a restarted server finds
@@ -313,7 +313,10 @@ public final class Election {
         }
         eligibility.setLooking(from, notification.state() == ServerState.LOOKING);
         if (!searching) {
-            if (notification.state() == ServerState.LOOKING) {
+            // A voter that suspects a former leader has missed the election.
+            boolean hasMissed = notification.suspectsLeader()
+                    && !notification.vote().leader().equals(currentVote.leader());
+            if (notification.state() == ServerState.LOOKING || hasMissed) {
                 output.send(from, notification(state, currentVote));
             }
             return;

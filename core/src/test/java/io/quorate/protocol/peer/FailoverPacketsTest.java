@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
@@ -14,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.server.quorum.LearnerInfo;
 import org.apache.zookeeper.server.quorum.QuorumPacket;
@@ -29,6 +31,10 @@ class FailoverPacketsTest {
     private static final String TXN_LIMIT = "51756f7261746532 00100000";
     private static final String FLAG = "51756f7261746533";
     private static final String LEARNER = "0000000000000001 00010000 0000000000000000";
+    private static final String EXPIRIES_BYTES = "000003f0 0000000200000000 00000021 0000000000000003 0000000000000004"
+            + "0000000000000007 0000000000000005 01 ffffffff";
+    private static final PeerMessage.Expiries EXPIRIES =
+            new PeerMessage.Expiries(2, 3, 4, Map.of(new SessionId(7), new PeerMessage.Expiry(5, true)));
     private static final Vote VOTE = new Vote(new ServerId(3), new Zxid(0x200000005L), 1, 2);
 
     private static PeerMessage.LeaderInfo leaderInfo(boolean extensions, int timeoutMillis, boolean logsMoves) {
@@ -53,6 +59,12 @@ class FailoverPacketsTest {
                 Arguments.of(
                         "000003ec ffffffffffffffff 00000010 0000000000000001 0000000000000003 ffffffff",
                         new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(3)))),
+                Arguments.of(
+                        "00000011 0000000100000000 0000001d 00010000" + EXTENSIONS + FLAG
+                                + "00000320 01 000003e8 ffffffff",
+                        new PeerMessage.LeaderInfo(1, 0x10000, true, false, new PeerMessage.Failover(800, true, 1000))),
+                Arguments.of("000003ef ffffffffffffffff ffffffff ffffffff", new PeerMessage.Renewed()),
+                Arguments.of(EXPIRIES_BYTES, EXPIRIES),
                 Arguments.of("000003ed 0000000100000005 ffffffff ffffffff", new PeerMessage.LastMove(Zxid.of(1, 5))),
                 Arguments.of("000003ec ffffffffffffffff 00000000 ffffffff", new PeerMessage.InSync(List.of())));
     }
@@ -65,6 +77,10 @@ class FailoverPacketsTest {
                         learnerInfo(1 << 20, true)),
                 Arguments.of(followerInfo + "0000001c" + LEARNER + FLAG + "ffffffff", learnerInfo(0, true)),
                 Arguments.of(followerInfo + "00000020" + LEARNER + TXN_LIMIT + "ffffffff", learnerInfo(1 << 20, false)),
+                Arguments.of(
+                        "000003ee ffffffffffffffff 0000000c 0000000000000007 00000fa0 ffffffff",
+                        new PeerMessage.Renew(Map.of(new SessionId(7), 4000))),
+                Arguments.of(EXPIRIES_BYTES, new PeerMessage.FormerExpiries(EXPIRIES)),
                 Arguments.of(
                         "000003ea ffffffffffffffff 00000008 0000000000000002 ffffffff",
                         new PeerMessage.HandOverRequest(new ServerId(2))));

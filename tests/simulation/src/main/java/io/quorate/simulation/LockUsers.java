@@ -1,5 +1,6 @@
 package io.quorate.simulation;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -47,6 +48,7 @@ final class LockUsers implements LockClient.Observer {
     private final Map<SessionId, Long> deadSessions = new LinkedHashMap<>();
 
     private final Map<Machine, Long> discoveryMillis = new HashMap<>();
+    private final Map<ServerId, Long> ledAtMillis = new HashMap<>();
     private boolean hasEnded;
 
     LockUsers(CheckedWorld checked, Plan plan) {
@@ -60,13 +62,12 @@ final class LockUsers implements LockClient.Observer {
     void start() {
         EnsembleSettings setting = world.setting();
         if (!setting.others().isEmpty()
-                || !(setting.failover().holdsClients() || setting.failover().detectsSilence())
+                || !setting.confirmsSessions()
                 || setting.service().newSessions() != NewSessions.GLOBAL) {
             return;
         }
         for (int i = 1; i <= (isBadDay ? 4 : 2); i++) {
-            clients.add(new LockClient(
-                    i, checked.environment(), world.randomStreams().stream("lock " + i), this));
+            clients.add(new LockClient(i, checked.environment(), world.randomStreams().stream("lock " + i), this));
         }
         clients.forEach(LockClient::start);
         checked.onCommit(this::onCommit);
@@ -116,9 +117,11 @@ final class LockUsers implements LockClient.Observer {
         }
     }
 
+    /// An impatient client leaves a paused ZooKeeper, too.
     @Override
     public void onDisconnected(LockClient client) {
-        if (isMild) {
+        boolean hasLed = nowMillis() - ledAtMillis.getOrDefault(client.server(), 0L) < 1000;
+        if (isMild && !(hasLed && client.isImpatient())) {
             throw new InvariantViolation("I-UNDISTURBED", "short pauses have disconnected %s", client);
         }
     }
@@ -128,12 +131,12 @@ final class LockUsers implements LockClient.Observer {
         world.counters().count("lock: session of a live client expired");
     }
 
-    /// A timeout restarts at most once, and not after a pause. Each change of leader may lose a heartbeat.
+    /// A timeout restarts at most once, and not after a pause. Each change of leader may lose two heartbeats.
     @Override
     public void onDeath(SessionId session, int timeoutMillis) {
         if (trustedUntilMillis.containsKey(session)) {
-            long timeoutsMillis = (isMild ? 1L : 2L) * (timeoutMillis + world.setting().tickMillis());
-            deadSessions.put(session, timeoutsMillis * 9 / 8);
+            long onceMillis = timeoutMillis + world.setting().tickMillis();
+            deadSessions.put(session, isMild ? onceMillis * 9 / 8 : onceMillis * 5 / 2);
         }
     }
 
@@ -166,6 +169,9 @@ final class LockUsers implements LockClient.Observer {
     private void checkRole(Machine machine, Status status) {
         if (isMild && status.epoch() > MAX_MILD_EPOCHS) {
             throw new InvariantViolation("I-UNDISTURBED", "short pauses have caused epoch %s", status.epoch());
+        }
+        if (status.state() == ServerState.LEADING) {
+            ledAtMillis.put(machine.id(), nowMillis());
         }
         boolean waits = status.state() == ServerState.LEADING
                 && status.phase().equals("discovery")

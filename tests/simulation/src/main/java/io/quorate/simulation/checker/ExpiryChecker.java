@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// I-SESSION-EXPIRY on the leader. Only an established leader expires sessions. It waits for the whole timeout
-/// on its own clock, counted from the session's last known activity or from the start of its leadership.
+/// on its own clock, counted from the session's last known activity or from the start of its leadership. If it has
+/// been sent the expiry times of a former leader, those may apply until the next activity; I-ONE-OWNER checks them.
 ///
 /// {@link TouchReportChecker} and {@link PingChecker} check that each activity reaches the leader in time.
 final class ExpiryChecker implements SimulationListener, ConnectionTracker.HandshakeListener {
@@ -50,6 +51,11 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
 
     /// A connect request renews its session even if the client leaves before the reply.
     private final Map<Resumption, Long> mayLiveUntil = new HashMap<>();
+
+    /// The servers that may have expiry times of a former leader, and the deadlines that these may shorten.
+    private final Set<ServerId> heirs = new HashSet<>();
+
+    private final Map<ServerId, Map<SessionId, Long>> inheritedDeadlines = new HashMap<>();
 
     ExpiryChecker(RoleTracker roles, ConnectionTracker conversations, int tickMillis) {
         this.roles = roles;
@@ -78,10 +84,18 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         if (event instanceof Event.Tick(long nowNanos, long _)) {
             clocks.put(id, nowNanos);
         }
+        if (event instanceof Event.FromLearner(var _, PeerMessage.FormerExpiries _)
+                || event instanceof Event.FromLeader(var _, PeerMessage.Expiries _)) {
+            heirs.add(id);
+        }
         if (roles.before(id).isLeading()) {
             touch(server, event, effects);
         } else if (roles.now(id).isLeading()) {
             deadlinesByLeader.put(id, inherited(server));
+            boolean inherits = heirs.contains(id)
+                    || (inheritedDeadlines.containsKey(id)
+                            && server.configurations().isQuorum(List.of(id)));
+            inheritedDeadlines.put(id, inherits ? inherited(server) : Map.of());
         }
         links(id, event, effects);
         for (Effect effect : effects) {
@@ -124,6 +138,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         } else if (event instanceof Event.FromLearner(LinkId link, PeerMessage.FromLearner message)
                 && learners.getOrDefault(server.id(), Set.of()).contains(link)) {
             if (message instanceof PeerMessage.LearnerPing(var _, var touched)) {
+                touched.forEach((session, timeoutMillis) -> touch(server.id(), session, timeoutMillis));
+            } else if (message instanceof PeerMessage.Renew(var touched)) {
                 touched.forEach((session, timeoutMillis) -> touch(server.id(), session, timeoutMillis));
             } else if (message instanceof PeerMessage.Revalidate(SessionId session, int timeoutMillis)) {
                 decide(new Resumption(server.id(), link, session));
@@ -258,7 +274,10 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         }
         Long notBefore = deadlines.get(session);
         long now = clocks.getOrDefault(server.id(), 0L);
-        if (notBefore == null || now < notBefore) {
+        boolean isInherited = notBefore != null
+                && notBefore.equals(
+                        inheritedDeadlines.getOrDefault(server.id(), Map.of()).get(session));
+        if (notBefore == null || (now < notBefore && !isInherited)) {
             throw new InvariantViolation(
                     "I-SESSION-EXPIRY",
                     "leader %s expires session %s at %s ns of its clock; %s",

@@ -52,8 +52,8 @@ final class FollowerSilence {
 
     void onNotification(ServerId from, ElectionNotification notification) {
         if (notification.state() == ServerState.LOOKING
-                || (notification.suspectsLeader()
-                        && notification.vote().leader().equals(leader))) {
+                || notification.suspectsLeader()
+                || !notification.vote().leader().equals(leader)) {
             lostAtNanos.put(from, time.nowNanos());
         } else {
             lostAtNanos.remove(from);

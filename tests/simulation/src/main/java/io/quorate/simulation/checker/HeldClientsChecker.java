@@ -14,8 +14,8 @@ public final class HeldClientsChecker extends CompositeListener {
     /// @param counters counts the covered cases
     public HeldClientsChecker(EnsembleSettings setting, Counters counters) {
         RoleTracker roles = new RoleTracker();
-        moves = new MoveChecker(setting.failover().holdsClients() && !setting.standalone(), counters);
-        add(roles, new HoldChecker(roles, setting.failover().maxHoldMillis(), counters), moves, owners);
+        moves = new MoveChecker(setting.confirmsSessions(), counters);
+        add(roles, new HoldChecker(roles, setting.failover(), counters), moves, owners);
     }
 
     /// Called for each committed txn, in order.

@@ -11,6 +11,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
@@ -26,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 /// that were told of the read-only mode are served.
 ///
 /// I-HOLD-BOUND: a connection is held for at most the configured time, and at most a third of its session timeout
-/// after the leader last learned of the server's sessions. It is not kept if its client has been silent for two
-/// thirds. All times are on the server's clock.
+/// after the leader last learned of the server's sessions, or else for a sixth. It is not kept if its client has been
+/// silent for two thirds. All times are on the server's clock.
 ///
 /// I-REPLY-ONCE: no request of a kept connection is forgotten.
 final class HoldChecker implements SimulationListener {
@@ -63,14 +64,16 @@ final class HoldChecker implements SimulationListener {
 
     private final RoleTracker roles;
     private final long maxHoldNanos;
+    private final long minHoldNanos;
     private final Counters counters;
 
     // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Tracked> servers = new HashMap<>();
 
-    HoldChecker(RoleTracker roles, int maxHoldMillis, Counters counters) {
+    HoldChecker(RoleTracker roles, FailoverSettings failover, Counters counters) {
         this.roles = roles;
-        this.maxHoldNanos = TimeUnit.MILLISECONDS.toNanos(maxHoldMillis);
+        this.maxHoldNanos = TimeUnit.MILLISECONDS.toNanos(failover.maxHoldMillis());
+        minHoldNanos = failover.leaderTimeoutNanos();
         this.counters = counters;
     }
 
@@ -191,7 +194,9 @@ final class HoldChecker implements SimulationListener {
         tracked.connections.forEach((id, connection) -> {
             long deadlineNanos = Math.min(
                     tracked.lastServedNanos + maxHoldNanos,
-                    Math.max(tracked.renewedNanos, connection.openedAtNanos) + connection.timeoutNanos / 3);
+                    Math.max(
+                            Math.max(tracked.renewedNanos, connection.openedAtNanos) + connection.timeoutNanos / 3,
+                            tracked.lastServedNanos + Math.min(minHoldNanos, connection.timeoutNanos / 6)));
             if (!connection.readOnly && tracked.nowNanos > deadlineNanos) {
                 throw new InvariantViolation(
                         "I-HOLD-BOUND",
@@ -205,6 +210,7 @@ final class HoldChecker implements SimulationListener {
     }
 
     /// The oldest unanswered request of a kept connection waits for the leader, so the leader must get it now.
+    /// It may also wait until the session is confirmed.
     private static void checkContinued(ServerId server, Tracked tracked, List<Effect> effects) {
         for (Connection connection : tracked.connections.values()) {
             Event.ClientRequest oldest = connection.unanswered.peek();
@@ -217,6 +223,9 @@ final class HoldChecker implements SimulationListener {
     }
 
     private static boolean forwards(Effect effect, SessionId session, int xid) {
+        if (effect instanceof Effect.SendToPeer(var _, PeerMessage.Renew(var touched))) {
+            return touched.containsKey(session);
+        }
         return effect instanceof Effect.SendToPeer(var _, PeerMessage.Forward forward)
                 && forward.session().equals(session)
                 && forward.cxid() == xid;

@@ -21,6 +21,8 @@ final class LeaderLinkChecker {
     private int acksOfNewLeader;
     private boolean supportsFailover;
     private int handOverRequests;
+    private int unconfirmedReports;
+    private boolean keepsExpiries;
 
     /// The last txn that was sent to the learner.
     private Zxid sent = Zxid.ZERO;
@@ -68,6 +70,8 @@ final class LeaderLinkChecker {
             case PeerMessage.Snap(Zxid zxid, var _) -> kept = zxid;
             // ZooKeeper and earlier releases do not know these packets.
             case PeerMessage.HandOver _, PeerMessage.InSync _ -> expect(supportsFailover && active, message);
+            case PeerMessage.Expiries _ -> expect(keepsExpiries && active, message);
+            case PeerMessage.Renewed _ -> expect(unconfirmedReports-- > 0, message);
             case PeerMessage.LastMove _ -> expect(supportsFailover && !newLeaderSent, message);
             case PeerMessage.HandOverRefused _ -> expect(handOverRequests-- > 0, message);
             case PeerMessage.Diff _,
@@ -97,6 +101,11 @@ final class LeaderLinkChecker {
                 epochAcknowledged = true;
             }
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(zxid, message);
+            case PeerMessage.FormerExpiries _ -> keepsExpiries = true;
+            case PeerMessage.Renew _ -> {
+                expect(active, message);
+                unconfirmedReports++;
+            }
             case PeerMessage.HandOverRequest _ -> {
                 expect(active, message);
                 handOverRequests++;

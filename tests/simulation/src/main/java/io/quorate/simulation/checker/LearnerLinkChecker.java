@@ -130,8 +130,11 @@ final class LearnerLinkChecker {
             case PeerMessage.Inform(LoggedTxn txn) -> informed(txn, message);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId _) -> informed(txn, message);
             case PeerMessage.LastMove _ -> expect(stage == Stage.SYNCHRONIZING && leaderSupportsFailover, message);
-            case PeerMessage.HandOver _, PeerMessage.HandOverRefused _, PeerMessage.InSync _ ->
-                expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
+            case PeerMessage.HandOver _,
+                    PeerMessage.HandOverRefused _,
+                    PeerMessage.InSync _,
+                    PeerMessage.Renewed _,
+                    PeerMessage.Expiries _ -> expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }
     }
@@ -209,7 +212,9 @@ final class LearnerLinkChecker {
                     stage = Stage.NEW_LEADER_ACKNOWLEDGED;
                 }
             }
-            case PeerMessage.HandOverRequest _ -> expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
+            case PeerMessage.FormerExpiries _ -> expect(stage != Stage.ACTIVE && leaderSupportsFailover, message);
+            case PeerMessage.HandOverRequest _, PeerMessage.Renew _ ->
+                expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
             case PeerMessage.LearnerPing _,
                     PeerMessage.Revalidate _,
                     PeerMessage.Forward _,

@@ -187,6 +187,8 @@ final class MessageChecker {
                     PeerMessage.HandOver _,
                     PeerMessage.HandOverRefused _,
                     PeerMessage.LastMove _,
+                    PeerMessage.Renewed _,
+                    PeerMessage.Expiries _,
                     PeerMessage.Unrecognized _ -> {
                 // These messages do not refer to the history.
             }
@@ -231,10 +233,12 @@ final class MessageChecker {
                     PeerMessage.Synced _,
                     PeerMessage.HandOverRefused _,
                     PeerMessage.LastMove _,
+                    PeerMessage.Renewed _,
                     PeerMessage.Revalidated _ -> master.applied().zxid();
             case PeerMessage.CommitAndActivate _,
                     PeerMessage.HandOver _,
                     PeerMessage.InSync _,
+                    PeerMessage.Expiries _,
                     PeerMessage.Unrecognized _ -> throw illegal(master, message);
         };
         TxnHistory txnHistory = proposals.require(zxid, "forwards", master);

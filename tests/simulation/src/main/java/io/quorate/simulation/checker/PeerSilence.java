@@ -8,6 +8,7 @@ final class PeerSilence {
         private long nowNanos;
         private long awakeNanos;
         private boolean diskWasIdle;
+        private long pauseNanos;
 
         /// @param maxStepNanos the rest of a longer step is a pause of the process
         void advance(long toNanos, long maxStepNanos, boolean diskIsIdle) {
@@ -16,6 +17,11 @@ final class PeerSilence {
             }
             nowNanos = toNanos;
             diskWasIdle = diskIsIdle;
+        }
+
+        /// A silence may have ended an epoch, so the server may have learned of a pause this long.
+        void allowPause(long nanos) {
+            pauseNanos = nanos;
         }
 
         long nowNanos() {
@@ -57,6 +63,7 @@ final class PeerSilence {
     /// Whether the server must have noticed the silence.
     boolean isOverdue() {
         return time.awakeNanos - heardAtAwakeNanos
-                > Math.max(timeoutNanos, 2 * longestGapNanos) + SLACK_TIMEOUTS * timeoutNanos;
+                > Math.max(timeoutNanos, 2 * Math.max(longestGapNanos, time.pauseNanos))
+                        + SLACK_TIMEOUTS * timeoutNanos;
     }
 }

@@ -178,6 +178,9 @@ public final class SilenceChecker implements SimulationListener {
             if (following != null && isTimeout && server.isBroadcasting() && following.checkLeaves(syncLimitNanos)) {
                 counters.count("silent leader left");
             }
+            if (server.isBroadcasting() && !handsOver && (following == null || isTimeout)) {
+                time.allowPause(syncLimitNanos);
+            }
             following = null;
             handsOver = false;
             awaited.clear();

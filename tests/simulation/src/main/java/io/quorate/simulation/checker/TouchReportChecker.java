@@ -55,6 +55,8 @@ final class TouchReportChecker implements SimulationListener {
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing(var _, var touched))) {
                 reported(server, sessions, touched.keySet());
+            } else if (effect instanceof Effect.SendToPeer(var _, PeerMessage.Renew(var touched))) {
+                reported(server, sessions, touched.keySet());
             } else if (effect instanceof Effect.CloseConnection(ConnectionId connection, var _, var _)) {
                 forget(sessions, sessionOn(id, connection));
             }

@@ -38,7 +38,7 @@ public final class LockClient implements RecordedConnection.Listener {
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
     private static final String LOCK = "/lock";
     private static final int EPHEMERAL = 1;
-    private static final int MAX_LIFE_TICKS = 60;
+    private static final int MAX_LIFE_TICKS = 40;
 
     private final int number;
     private final ClientEnvironment world;
@@ -89,6 +89,16 @@ public final class LockClient implements RecordedConnection.Listener {
         return ownsLock && line != null;
     }
 
+    /// The server of the last connection.
+    public ServerId server() {
+        return world.servers().get(server);
+    }
+
+    /// Whether it may wait for less than half a tick for the reply to a ping.
+    public boolean isImpatient() {
+        return isKazoo && timeoutMillis <= 2 * world.tickMillis();
+    }
+
     /// A killed process closes its connection. A lost machine leaves it open.
     private void die() {
         if (hasEnded) {
@@ -118,10 +128,9 @@ public final class LockClient implements RecordedConnection.Listener {
         world.scheduler().after(random.nextLong(ticksNanos(1) / 4), () -> {
             if (line == null && !hasEnded) {
                 server = (server + 1) % world.servers().size();
-                ServerId to = world.servers().get(server);
                 ConnectRequest request = new ConnectRequest(0, seen, timeoutMillis, session, password, true, false);
                 long connection = number * CONNECTIONS_PER_CLIENT + ++connections;
-                line = new RecordedConnection(world, this, number, to, request, connection);
+                line = new RecordedConnection(world, this, number, server(), request, connection);
                 monitor(line);
             }
         });

@@ -13,6 +13,7 @@ public final class BadDays {
     /// ZooKeeper's clients do not notice such a pause of the leader.
     private static final int SHORT_PAUSE_MILLIS = 1100;
 
+    private static final int DAY_MILLIS = 120_000;
     private static final int CALM_START_MILLIS = 5000;
     private static final int LONG_FAULT_MILLIS = 14_000;
 
@@ -40,14 +41,14 @@ public final class BadDays {
         PlanBuilder builder = new PlanBuilder(random, settings.build());
         builder.add(0, ActionType.START, 0);
         int kind = random.nextInt(3);
-        for (long at = CALM_START_MILLIS; at < builder.millis(); ) {
+        for (long at = CALM_START_MILLIS; at < DAY_MILLIS; ) {
             at += switch (kind) {
                 case 0 -> pauseLeader(builder, at);
                 case 1 -> changeLeader(builder, at);
                 default -> loseServer(builder, at);
             };
         }
-        return new Plan(seed, builder.setting(), 0, builder.millis(), builder.actions());
+        return new Plan(seed, builder.setting(), 0, DAY_MILLIS, builder.actions());
     }
 
     // Each of these returns the time until the next fault.
@@ -58,11 +59,13 @@ public final class BadDays {
         return builder.random().nextInt(4000, 12_000);
     }
 
+    /// The server is back before the next one ends, so a quorum always has the expiry times in memory.
     private static long changeLeader(PlanBuilder builder, long at) {
         builder.add(at, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
-        builder.add(at + 1500, ActionType.START, 0);
-        builder.add(at + 3000, ActionType.HAND_OVER, 0, 0);
-        return builder.random().nextInt(4000, 6000);
+        builder.add(at + 1000, ActionType.START, 0);
+        builder.add(at + 5000, ActionType.HAND_OVER, 0, 0);
+        builder.add(at + 6500, ActionType.HAND_OVER, 0, 0);
+        return builder.random().nextInt(7000, 9000);
     }
 
     /// A pause before makes the timeouts grow.

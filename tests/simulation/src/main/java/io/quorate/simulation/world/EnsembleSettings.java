@@ -65,6 +65,11 @@ public record EnsembleSettings(
         return 2 * tickMillis;
     }
 
+    /// Whether Quorate's leaders confirm sessions, and log their moves.
+    public boolean confirmsSessions() {
+        return !standalone() && (failover.holdsClients() || failover.detectsSilence());
+    }
+
     /// Whether a quorum confirms each read.
     public boolean linearizableReads() {
         return service.linearizableReads();

@@ -114,6 +114,8 @@ final class ModelBroadcast {
             }
             case PeerMessage.Forward forward -> forwarded(learner, forward);
             case PeerMessage.HandOverRequest _,
+                    PeerMessage.Renew _,
+                    PeerMessage.FormerExpiries _,
                     PeerMessage.LearnerInfo _,
                     PeerMessage.AckEpoch _,
                     PeerMessage.Ack _,

@@ -147,6 +147,8 @@ final class ModelFollower implements ModelRole {
                     PeerMessage.HandOverRefused _,
                     PeerMessage.InSync _,
                     PeerMessage.LastMove _,
+                    PeerMessage.Renewed _,
+                    PeerMessage.Expiries _,
                     PeerMessage.Unrecognized _ -> {
                 // Replies to client requests or messages for observers; the model has no use for either.
             }

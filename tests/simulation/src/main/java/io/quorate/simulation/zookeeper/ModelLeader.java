@@ -130,7 +130,10 @@ final class ModelLeader implements ModelRole {
             case PeerMessage.LearnerInfo info -> onLearnerInfo(learner, info);
             case PeerMessage.AckEpoch ack -> promised(learner, ack);
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(learner, zxid);
-            case PeerMessage.HandOverRequest _, PeerMessage.Unrecognized _ -> {
+            case PeerMessage.HandOverRequest _,
+                    PeerMessage.Renew _,
+                    PeerMessage.FormerExpiries _,
+                    PeerMessage.Unrecognized _ -> {
                 // Ignored, as in ZooKeeper.
             }
             case PeerMessage.Revalidate _, PeerMessage.Forward _ -> {

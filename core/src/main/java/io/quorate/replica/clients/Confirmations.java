@@ -1,0 +1,270 @@
+package io.quorate.replica.clients;
+
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
+import io.quorate.replica.DisconnectReason;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The rule for confirming sessions, in every role. A client trusts its session for two thirds of the timeout after
+/// each message. So it gets a message only if no leader can expire the session within that time.
+///
+/// No leader does so within the timeout and the leader's grace after a request that a quorum knows of. The server
+/// reports requests to the leader, which confirms that. If the confirmations are late, messages and requests wait,
+/// and the connection is closed before the session can expire. See `docs/decisions/session-confirmation.md`.
+final class Confirmations {
+    /// The margin for a message's way to the client is this part of the grace,
+    private static final int DELAY_DIVISOR = 4;
+
+    /// and the one for clocks of different speed is this part of the timeout.
+    private static final int DRIFT_DIVISOR = 200;
+
+    /// A server reports at most this often per timeout, unless a client waits.
+    private static final int REPORTS_PER_TIMEOUT = 20;
+
+    /// Only watch events can add up to this, as a waiting client's requests wait too.
+    private static final int MAX_WITHHELD = 100_000;
+
+    private record Activity(Client client, long nanos) {}
+
+    /// What waits for a client that is past its {@link Client#sendUntilNanos}.
+    private record Overdue(List<ServerMessage> messages, List<Event.ClientRequest> requests) {}
+
+    private final History history;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
+    private final ConnectedClients clients;
+    private final Map<Client, Overdue> overdue = new LinkedHashMap<>();
+    private final List<Client> unreported = new ArrayList<>();
+    private final ArrayDeque<List<Activity>> reports = new ArrayDeque<>();
+
+    /// Null unless this server serves under a leader that confirms sessions.
+    private @Nullable Upstream leader;
+
+    private long graceNanos;
+    private long reportedAtNanos = Long.MIN_VALUE;
+    private long reportAtNanos = Long.MAX_VALUE;
+    private long checkAtNanos = Long.MAX_VALUE;
+
+    Confirmations(ServerContext context, ConnectedClients clients) {
+        history = context.history();
+        clock = context.clock();
+        outbox = context.outbox();
+        this.clients = clients;
+    }
+
+    // ---- the rule
+
+    private void confirm(Client client, long activeNanos) {
+        long timeoutNanos = client.timeoutNanos();
+        long marginNanos = graceNanos / DELAY_DIVISOR + timeoutNanos / DRIFT_DIVISOR;
+        client.confirm(activeNanos, activeNanos + timeoutNanos / 3 + graceNanos - marginNanos);
+    }
+
+    /// When the client times out after the last message that it may get. Its session may expire from then on.
+    private static long closeAtNanos(Client client) {
+        return client.sendUntilNanos() + client.timeoutNanos() * 2 / 3;
+    }
+
+    /// Whether the client is late and not this server, and must still get its watch events: it has no ephemeral znodes,
+    /// or its library pings rarely. Only closing the connection in time protects such a client.
+    private boolean isExempt(Client client) {
+        return client.isConfirmed()
+                && (client.pingsRarely()
+                        || history.tree().ephemeralsOf(client.session()).isEmpty());
+    }
+
+    /// Keeps a message for a client that is past its {@link Client#sendUntilNanos}, and returns whether it did.
+    boolean withhold(Client client, ServerMessage message) {
+        List<ServerMessage> messages = markOverdue(client).messages();
+        if (messages.isEmpty() && isExempt(client)) {
+            return false;
+        }
+        if (messages.size() < MAX_WITHHELD) {
+            messages.add(message);
+        } else {
+            checkAtNanos = clock.nowNanos();
+        }
+        return true;
+    }
+
+    /// Notes a request of a global session, which the leader has been told of. Keeps it if its reply would be withheld,
+    /// and returns whether it did.
+    boolean defer(Client client, int xid, Request request) {
+        if (leader == null) {
+            return false;
+        }
+        addToReport(client);
+        if (clock.nowNanos() <= client.sendUntilNanos()) {
+            return false;
+        }
+        List<Event.ClientRequest> requests = markOverdue(client).requests();
+        if (requests.isEmpty() && isExempt(client)) {
+            return false;
+        }
+        requests.add(new Event.ClientRequest(client.connection(), xid, request));
+        return true;
+    }
+
+    private Overdue markOverdue(Client client) {
+        if (leader != null && !client.isConfirmed() && !client.isReported()) {
+            renew(client, leader);
+        }
+        checkAtNanos = Math.min(checkAtNanos, closeAtNanos(client));
+        return overdue.computeIfAbsent(client, ignored -> new Overdue(new ArrayList<>(), new ArrayList<>()));
+    }
+
+    /// The leader starts or restarts the session's timeout with a txn that this server is about to ask for.
+    void startTimeout(Client client) {
+        if (leader != null) {
+            confirm(client, clock.nowNanos());
+        }
+    }
+
+    // ---- reports and confirmations
+
+    private void addToReport(Client client) {
+        if (client.onTouched(clock.nowNanos())) {
+            unreported.add(client);
+            long intervalNanos = Math.min(client.timeoutNanos() / REPORTS_PER_TIMEOUT, graceNanos);
+            reportAtNanos = Math.min(reportAtNanos, Math.max(clock.nowNanos(), reportedAtNanos + intervalNanos));
+        }
+    }
+
+    private void renew(Client client, Upstream to) {
+        to.touch(client.session(), client.timeoutMillis());
+        addToReport(client);
+        reportAtNanos = clock.nowNanos();
+    }
+
+    private void report() {
+        if (leader != null && !unreported.isEmpty()) {
+            List<Activity> report = new ArrayList<>(unreported.size());
+            for (Client client : unreported) {
+                report.add(new Activity(client, client.takeActivity()));
+            }
+            reports.add(report);
+            reportedAtNanos = clock.nowNanos();
+            leader.renew();
+        }
+        unreported.clear();
+        reportAtNanos = Long.MAX_VALUE;
+    }
+
+    /// The leader has confirmed the oldest report. It does not say whether a session had expired before, so a
+    /// confirmation counts only while that is impossible.
+    void onRenewed(Hold.RequestHandler handler) {
+        List<Activity> report = reports.poll();
+        for (Activity activity : report == null ? List.<Activity>of() : report) {
+            Client client = activity.client();
+            if (client.sendUntilNanos() != Long.MAX_VALUE && clock.nowNanos() >= closeAtNanos(client)) {
+                close(client);
+            } else {
+                confirm(client, activity.nanos());
+                release(client, handler);
+            }
+        }
+    }
+
+    private void release(Client client, Hold.RequestHandler handler) {
+        Overdue waiting = overdue.isEmpty() ? null : overdue.get(client);
+        if (waiting == null) {
+            return;
+        }
+        boolean isInTime = clock.nowNanos() <= client.sendUntilNanos();
+        if (waiting.messages().size() >= MAX_WITHHELD) {
+            close(client);
+        } else if (isInTime || isExempt(client)) {
+            overdue.remove(client);
+            if (!isInTime) {
+                Overdue unused = markOverdue(client);
+            }
+            waiting.messages().forEach(message -> clients.send(client, message));
+            waiting.requests().forEach(next -> handler.onRequest(next.connection(), next.xid(), next.request()));
+        } else if (leader != null && client.isConfirmed() && !waiting.requests().isEmpty()) {
+            // The confirmation was too slow, and the client may send nothing more before it has a reply.
+            renew(client, leader);
+        }
+    }
+
+    // ---- leaders, time and connections
+
+    /// Reports again what the former leader has not confirmed. ZooKeeper and earlier releases confirm nothing, so
+    /// their clients are served as ZooKeeper serves them.
+    ///
+    /// @param global the clients with global sessions
+    void open(Upstream next, List<Client> global, Hold.RequestHandler handler) {
+        graceNanos = TimeUnit.MILLISECONDS.toNanos(next.graceMillis());
+        leader = graceNanos > 0 ? next : null;
+        for (Client client : global) {
+            if (leader == null) {
+                client.confirm(client.lastRequestNanos(), Long.MAX_VALUE);
+                release(client, handler);
+            } else if (!client.isConfirmed()) {
+                renew(client, next);
+            }
+        }
+        report();
+    }
+
+    void onLeaderLost() {
+        leader = null;
+        reports.clear();
+        unreported.forEach(Client::takeActivity);
+        report();
+    }
+
+    void onTick() {
+        if (clock.nowNanos() >= checkAtNanos) {
+            checkAtNanos = Long.MAX_VALUE;
+            for (Map.Entry<Client, Overdue> entry : List.copyOf(overdue.entrySet())) {
+                Client client = entry.getKey();
+                if (clock.nowNanos() >= closeAtNanos(client)
+                        || entry.getValue().messages().size() >= MAX_WITHHELD) {
+                    close(client);
+                } else {
+                    checkAtNanos = Math.min(checkAtNanos, closeAtNanos(client));
+                }
+            }
+        }
+        if (clock.nowNanos() >= reportAtNanos) {
+            report();
+        }
+    }
+
+    long wakeAtNanos() {
+        return Math.min(reportAtNanos, checkAtNanos);
+    }
+
+    private void close(Client client) {
+        if (clients.isConnected(client)) {
+            clients.closeConnection(
+                    client,
+                    DisconnectReason.NOT_SERVING,
+                    "no quorum has confirmed session %s within its timeout".formatted(client.session()));
+        }
+    }
+
+    /// The client has closed its session, so the last replies can confirm nothing.
+    void flush(Client client) {
+        Overdue waiting = overdue.remove(client);
+        if (waiting != null) {
+            waiting.messages().forEach(message -> outbox.emit(new Effect.SendToClient(client.connection(), message)));
+        }
+    }
+
+    void remove(Client client) {
+        overdue.remove(client);
+    }
+}

@@ -39,9 +39,7 @@ final class MixedFailoverTest {
     private Ensemble ensemble(List<Flavor> flavors, Map<String, String> more) throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors), Load.settings(more));
         for (Member member : ensemble.members()) {
-            if (member.flavor() == QUORATE) {
-                member.configure("leaderTimeoutMillis=" + Ensemble.LEADER_TIMEOUT_MILLIS);
-            } else {
+            if (member.flavor() != QUORATE) {
                 member.configure("admin.enableServer=false\ninitLimit=60\nsyncLimit=30");
             }
         }

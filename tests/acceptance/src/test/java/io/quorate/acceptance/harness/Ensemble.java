@@ -19,20 +19,17 @@ import org.jspecify.annotations.Nullable;
 
 /// The servers of one ensemble, on loopback.
 public final class Ensemble implements AutoCloseable {
-    /// Short ticks allow short sessions. The limits are generous, so that a busy machine causes no timeouts.
+    /// Short ticks allow short sessions. The limits last as long as the shipped ones, and failover is as shipped.
     private static final Map<String, String> SETTINGS = Map.of(
             "tickTime", "500",
-            "initLimit", "60",
-            "syncLimit", "30",
+            "initLimit", "40",
+            "syncLimit", "20",
             "minSessionTimeout", "1000",
             "maxSessionTimeout", "60000",
             "maxClientCnxns", "0",
             "clientPortAddress", "127.0.0.1",
             "admin.enableServer", "false",
             "4lw.commands.whitelist", "*");
-
-    /// With the default, a disk that stalls for a second replaces the leader, and few tests expect that.
-    public static final int LEADER_TIMEOUT_MILLIS = 5_000;
 
     private final Plan plan;
     private final List<Member> members;
@@ -82,10 +79,6 @@ public final class Ensemble implements AutoCloseable {
             case PROXIES_BY_NAME -> EnsembleProxies.byName(members);
         };
         var merged = new HashMap<>(SETTINGS);
-        // A test that chooses `syncLimit` is about detecting failures, and gets the default timeout.
-        if (!settings.containsKey("syncLimit")) {
-            merged.put("leaderTimeoutMillis", Integer.toString(LEADER_TIMEOUT_MILLIS));
-        }
         merged.putAll(settings);
         syncLimit = Duration.ofMillis(
                 (long) Integer.parseInt(merged.get("tickTime")) * Integer.parseInt(merged.get("syncLimit")));

@@ -1,7 +1,6 @@
 package io.quorate.acceptance.secure;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
@@ -87,7 +86,6 @@ final class SecuredEnsemble implements AutoCloseable {
                 "tickTime=500",
                 "initLimit=60",
                 "syncLimit=30",
-                "leaderTimeoutMillis=" + Ensemble.LEADER_TIMEOUT_MILLIS,
                 "maxSessionTimeout=60000",
                 "4lw.commands.whitelist=*",
                 "admin.serverPort=" + self.adminPort(),

@@ -39,7 +39,6 @@ final class Servers {
     private static final Set<Integer> CLEAN_EXITS = Set.of(0, 143);
 
     private static final Map<String, String> SETTINGS = Map.of(
-            // With a `syncLimit`, the harness leaves `leaderTimeoutMillis` at its default.
             "syncLimit", "10",
             "reconfigEnabled", "true",
             "admin.enableServer", "true",

@@ -4,7 +4,7 @@
 have() { command -v "$1" >/dev/null 2>&1; }
 
 # Prints the Debian packages of what is missing. The acceptance tests use clients in Python, C and JavaScript, a
-# Kerberos server, a browser and Prometheus.
+# Kerberos server, a browser and Prometheus. With the argument `long`, the models need Spin.
 missing_packages() {
   have shellcheck || echo shellcheck
   have git || echo git
@@ -21,6 +21,7 @@ missing_packages() {
   have node || echo nodejs
   have npm || echo npm
   have prometheus && have promtool || echo prometheus
+  [ "$1" != long ] || have spin || echo spin
 }
 
 # Takes only the two programs from Debian's packages, since installing those would start a service. From Debian 13 on,
@@ -46,7 +47,7 @@ missing_javas() {
 
 need_tools() {
   local packages release
-  packages=$(missing_packages | xargs)
+  packages=$(missing_packages "${1:-}" | xargs)
   [ -n "$packages" ] || case ${CI:-} in "" | false | 0) return 0 ;; esac
   if [ -n "$packages" ]; then
     say "The tests need these Debian packages, which are missing: $packages"

@@ -9,8 +9,11 @@
  */
 #include "common.pml"
 
-#ifndef LAST_EPOCH
+/* Faults and goals need fewer epochs, and are found much sooner with them. */
+#ifdef ONLY
 #define LAST_EPOCH 3
+#else
+#define LAST_EPOCH 4
 #endif
 
 hidden byte oneLeader = true;    /* an epoch has at most one leader */
@@ -246,10 +249,13 @@ end:
 
   :: d_step { arrives(FOLLOWERINFO, peer) -> take(peer); onFollowerInfo(peer); closeIfUnused(me, peer) }
   :: d_step { arrives(ACKEPOCH, peer) -> take(peer); onAckEpoch(peer); closeIfUnused(me, peer) }
-  :: d_step { stage(me, peer) == EPOCH_ACCEPTED && role[me] != AWAITING_EPOCH_ACKS && receives(peer) -> sendHistory(peer) }
+  :: d_step { stage(me, peer) == EPOCH_ACCEPTED && role[me] != AWAITING_EPOCH_ACKS && receives(peer) ->
+       sendHistory(peer)
+     }
 
   /* Admission: the quorum without the rejoining server answers a new ping. */
-  :: d_step { awaitsAdmission(other) && stage(me, peer) == ACTIVE && receives(peer) && len(toLeader(me, peer)) == 0 ->
+  :: d_step { awaitsAdmission(other) && stage(me, peer) == ACTIVE && receives(peer) &&
+              len(toLeader(me, peer)) == 0 ->
        stage(me, other) = PINGED;
        toLeader(me, peer) ! PING, 0
      }

@@ -22,21 +22,19 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The thread that carries out {@link SelfManagement}. While the server runs, it keeps the temporary voters up to date.
-/// When the server is asked to stop, the thread ends as soon as the ensemble can spare the server, which serves as
-/// usual until then.
+/// Carries out {@link SelfManagement}. While the server runs, it keeps the temporary voters up to date. When the
+/// server is asked to stop, {@link #run} returns as soon as the ensemble can spare the server, which serves as usual
+/// until then.
 public final class MemberLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
     private static final long RUNNING_POLL_MILLIS = 500;
     private static final long STOPPING_POLL_MILLIS = 200;
 
-    private final LiveServerStats server;
-    private final Supplier<Collection<ServerId>> connectedPeers;
+    private final LocalServer server;
     private final SelfManagement settings;
     private final ServerId self;
     private final TemporaryVoters temporaryVoters;
     private final StopQueue queue;
-    private final CountDownLatch askedToStop = new CountDownLatch(1);
 
     /// How long a stop waits for an election, or for a request to succeed.
     private final long patienceNanos;
@@ -44,20 +42,17 @@ public final class MemberLifecycle {
     private long lastDecisionNanos;
     private String lastWarning = "";
 
-    private MemberLifecycle(
-            ServerConfig config, LiveServerStats server, Supplier<Collection<ServerId>> connectedPeers) {
+    /// @param initMillis `initLimit` as a time
+    public MemberLifecycle(LocalServer server, ServerId self, SelfManagement settings, long initMillis) {
         this.server = server;
-        this.connectedPeers = connectedPeers;
-        settings = config.selfManagement();
-        self = config.membership().self();
-        temporaryVoters = new TemporaryVoters(server, config);
+        this.self = self;
+        this.settings = settings;
+        temporaryVoters = new TemporaryVoters(server, self, settings, initMillis);
         queue = new StopQueue(server, self);
-        long initMillis =
-                (long) config.timing().initLimitTicks() * config.timing().tickMillis();
         patienceNanos = TimeUnit.MILLISECONDS.toNanos(initMillis);
     }
 
-    /// Does nothing unless the configuration asks for it.
+    /// Starts a thread that the shutdown waits for, if the configuration asks for it.
     ///
     /// @param connectedPeers supplies the servers that are connected to the election port
     public static void start(
@@ -69,23 +64,28 @@ public final class MemberLifecycle {
         if (!config.selfManagement().isEnabled() || config.membership().standalone()) {
             return;
         }
-        MemberLifecycle lifecycle = new MemberLifecycle(config, server, connectedPeers);
+        CountDownLatch askedToStop = new CountDownLatch(1);
+        MemberLifecycle lifecycle = new MemberLifecycle(
+                new LiveServer(server, connectedPeers, askedToStop),
+                config.membership().self(),
+                config.selfManagement(),
+                (long) config.timing().initLimitTicks() * config.timing().tickMillis());
         Thread thread = fatalErrors.thread("membership", FailureKind.UNEXPECTED, lifecycle::run);
         thread.start();
         shutdown.add(() -> {
-            lifecycle.askedToStop.countDown();
+            askedToStop.countDown();
             thread.join();
         });
     }
 
-    private void run() {
+    public void run() {
         try {
-            while (!askedToStop.await(RUNNING_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            while (!server.awaitStopRequest(RUNNING_POLL_MILLIS)) {
                 maintain(server.status());
             }
-            lastDecisionNanos = System.nanoTime();
+            lastDecisionNanos = server.nowNanos();
             while (!prepareToStop(server.status())) {
-                TimeUnit.MILLISECONDS.sleep(STOPPING_POLL_MILLIS);
+                server.sleep(STOPPING_POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,9 +111,9 @@ public final class MemberLifecycle {
         if (!now.config().isVoter(self)) {
             return true;
         }
-        boolean isOverdue = System.nanoTime() - lastDecisionNanos >= patienceNanos;
+        boolean isOverdue = server.nowNanos() - lastDecisionNanos >= patienceNanos;
         if (!now.serving() || now.inSync().isEmpty()) {
-            List<ServerId> reachable = new ArrayList<>(connectedPeers.get());
+            List<ServerId> reachable = new ArrayList<>(server.connectedPeers());
             reachable.addAll(now.inSync());
             reachable.add(self);
             // An election may be running. If none can succeed, there is no quorum to keep.
@@ -144,7 +144,7 @@ public final class MemberLifecycle {
                 yield true;
             }
             case WAIT -> {
-                lastDecisionNanos = System.nanoTime();
+                lastDecisionNanos = server.nowNanos();
                 if (settings.stopKeepsQuorum()) {
                     explainWait(now, stopping);
                     temporaryVoters.removeAbsent(now);
@@ -164,7 +164,7 @@ public final class MemberLifecycle {
     }
 
     private void onFailure(IOException failure) {
-        boolean isRace = failure instanceof OwnSession.RejectedException rejected
+        boolean isRace = failure instanceof LocalServer.RejectedException rejected
                 && Stream.of(ErrorCode.RECONFIG_IN_PROGRESS, ErrorCode.BAD_VERSION, ErrorCode.NO_NODE)
                         .anyMatch(rejected::is);
         if (!isRace) {

@@ -1,7 +1,8 @@
 package io.quorate.runtime.membership;
 
+import static io.quorate.runtime.membership.LocalServer.TIMEOUT_MILLIS;
+
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
@@ -17,29 +18,12 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.function.Consumer;
 
-/// A session of a server with itself, as the super user. Each call blocks. It sends no pings and never reconnects.
-final class OwnSession implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 10_000;
+/// A session of a server with itself, over a socket.
+final class OwnSession implements LocalServer.Session {
     private static final int PASSWORD_BYTES = 16;
 
     private final Socket socket;
     private int lastXid;
-
-    /// The server has replied with an error.
-    static final class RejectedException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        private final int code;
-
-        private RejectedException(int code) {
-            super("the reply is " + ErrorCode.of(code));
-            this.code = code;
-        }
-
-        boolean is(ErrorCode error) {
-            return code == error.code();
-        }
-    }
 
     private OwnSession(Socket socket) {
         this.socket = socket;
@@ -56,17 +40,6 @@ final class OwnSession implements AutoCloseable {
         }
     }
 
-    /// Sends one request in a session of its own.
-    static void send(LiveServerStats server, Request request) throws IOException {
-        try (OwnSession session = open(server)) {
-            try {
-                session.call(request);
-            } finally {
-                session.end();
-            }
-        }
-    }
-
     private void logIn() throws IOException {
         socket.setSoTimeout(TIMEOUT_MILLIS);
         var connect =
@@ -78,24 +51,17 @@ final class OwnSession implements AutoCloseable {
         exchange(ClientCodec.AUTH_XID, new Request.Auth(0, ProcessScheme.NAME, ProcessScheme.credentials()));
     }
 
-    Response call(Request request) throws IOException {
+    @Override
+    public Response call(Request request) throws IOException {
         return ClientCodec.readResponse(
                 request.op(), exchange(++lastXid, request).body());
-    }
-
-    private void end() {
-        try {
-            exchange(++lastXid, new Request.Bare(OpCode.CLOSE_SESSION));
-        } catch (IOException ignored) {
-            // The session expires.
-        }
     }
 
     private ClientCodec.ReplyFrame exchange(int xid, Request request) throws IOException {
         write(out -> ClientCodec.writeRequest(xid, request, out));
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(read());
         if (reply.errorCode() != ErrorCode.OK.code()) {
-            throw new RejectedException(reply.errorCode());
+            throw new LocalServer.RejectedException(reply.errorCode());
         }
         return reply;
     }
@@ -119,7 +85,6 @@ final class OwnSession implements AutoCloseable {
         }
     }
 
-    /// Closes only the connection. The session and its ephemeral znodes remain until they time out.
     @Override
     public void close() {
         try {

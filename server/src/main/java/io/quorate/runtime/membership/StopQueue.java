@@ -6,7 +6,6 @@ import io.quorate.model.ServerId;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.tree.Znode;
 import java.io.IOException;
 import java.util.Comparator;
@@ -27,11 +26,11 @@ final class StopQueue implements AutoCloseable {
     private static final Pattern ENTRY = Pattern.compile("stopping-(\\d{1,18})-(\\d{10})");
     private static final int EPHEMERAL_SEQUENTIAL = 3;
 
-    private final LiveServerStats server;
+    private final LocalServer server;
     private final ServerId self;
-    private @Nullable OwnSession session;
+    private LocalServer.@Nullable Session session;
 
-    StopQueue(LiveServerStats server, ServerId self) {
+    StopQueue(LocalServer server, ServerId self) {
         this.server = server;
         this.self = self;
     }
@@ -39,9 +38,9 @@ final class StopQueue implements AutoCloseable {
     /// Enters the queue, unless this server is in it, and returns the queue.
     List<ServerId> enterAndRead() throws IOException {
         try {
-            OwnSession current = session;
+            LocalServer.Session current = session;
             if (current == null) {
-                current = OwnSession.open(server);
+                current = server.openSession();
                 session = current;
                 String path = ZnodePath.child(PARENT, "stopping-" + self + "-");
                 current.call(new Request.Create(
@@ -73,7 +72,7 @@ final class StopQueue implements AutoCloseable {
         List<String> names = parent == null ? List.of() : parent.childNameList();
         for (MatchResult entry : entries(names).toList()) {
             if (serverOf(entry).equals(self)) {
-                OwnSession.send(server, new Request.Delete(ZnodePath.child(PARENT, entry.group()), -1));
+                server.send(new Request.Delete(ZnodePath.child(PARENT, entry.group()), -1));
             }
         }
     }

@@ -5,8 +5,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.SelfManagement;
-import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.zab.quorum.Member;
 import java.io.IOException;
 import java.util.HashMap;
@@ -25,7 +23,7 @@ final class TemporaryVoters {
     /// Times `initLimit`: enough for a restart after a crash.
     private static final int ABSENCE_LIMITS = 3;
 
-    private final LiveServerStats server;
+    private final LocalServer server;
     private final SelfManagement settings;
     private final ServerId self;
     private final long maxAbsenceNanos;
@@ -33,12 +31,10 @@ final class TemporaryVoters {
     /// When this server, as the leader, first saw each of them out of sync.
     private final Map<ServerId, Long> absentSinceNanos = new HashMap<>();
 
-    TemporaryVoters(LiveServerStats server, ServerConfig config) {
+    TemporaryVoters(LocalServer server, ServerId self, SelfManagement settings, long initMillis) {
         this.server = server;
-        settings = config.selfManagement();
-        self = config.membership().self();
-        long initMillis =
-                (long) config.timing().initLimitTicks() * config.timing().tickMillis();
+        this.self = self;
+        this.settings = settings;
         maxAbsenceNanos = TimeUnit.MILLISECONDS.toNanos(ABSENCE_LIMITS * initMillis);
     }
 
@@ -50,8 +46,7 @@ final class TemporaryVoters {
                 && !now.config().isVoter(self)
                 && now.config().groups() == null) {
             String line = "server." + self + "=" + own.specification();
-            OwnSession.send(
-                    server, new Request.Reconfig(line, null, null, now.config().version()));
+            server.send(new Request.Reconfig(line, null, null, now.config().version()));
             LOG.info("Joined the ensemble as a voter");
         }
     }
@@ -71,7 +66,7 @@ final class TemporaryVoters {
                 .filter(voter -> !now.inSync().contains(voter))
                 .toList();
         absentSinceNanos.keySet().retainAll(absent);
-        long nowNanos = System.nanoTime();
+        long nowNanos = server.nowNanos();
         for (ServerId voter : absent) {
             if (nowNanos - absentSinceNanos.computeIfAbsent(voter, ignored -> nowNanos) >= maxAbsenceNanos) {
                 remove(voter, now);
@@ -87,8 +82,6 @@ final class TemporaryVoters {
 
     /// Fails if the members are no longer those on which the decision was based.
     private void remove(ServerId voter, Status now) throws IOException {
-        OwnSession.send(
-                server,
-                new Request.Reconfig(null, voter.toString(), null, now.config().version()));
+        server.send(new Request.Reconfig(null, voter.toString(), null, now.config().version()));
     }
 }

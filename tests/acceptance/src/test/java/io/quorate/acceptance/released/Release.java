@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /// The recorded files of one release.
 record Release(Path folder) {
-    private static final Path FOLDERS = Archive.CHECKOUT.resolve("tests/acceptance/src/released");
+    static final Path FOLDERS = Archive.CHECKOUT.resolve("tests/acceptance/src/released");
 
     private static final String PROGRAM = "program.jar";
     private static final String CONFLICTS = "conflicts.txt";
@@ -35,6 +36,12 @@ record Release(Path folder) {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot look into " + FOLDERS, e);
         }
+    }
+
+    /// For tests that start a process per release. The long profile adds those in between.
+    static List<Release> oldestAndNewest() {
+        List<Release> all = all();
+        return Variants.of(List.of(all.getFirst(), all.getLast()), all.subList(1, all.size() - 1));
     }
 
     Path file(String name) {

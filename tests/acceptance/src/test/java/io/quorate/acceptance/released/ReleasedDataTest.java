@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs this build on the data of earlier releases, and expects the output that was recorded with each.
 final class ReleasedDataTest {
-    private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
+    private static final String RELEASES = "io.quorate.acceptance.released.Release#oldestAndNewest";
 
     @RegisterExtension
     final Testbed testbed = new Testbed();

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Programs, configurations and scripts that were written for earlier releases.
 final class ReleasedProgramTest {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
+    private static final String SOME_RELEASES = "io.quorate.acceptance.released.Release#oldestAndNewest";
 
     /// Each command is asked once for all releases.
     private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
@@ -29,7 +30,7 @@ final class ReleasedProgramTest {
     final Testbed testbed = new Testbed();
 
     @ParameterizedTest
-    @MethodSource(RELEASES)
+    @MethodSource(SOME_RELEASES)
     void compiledProgramsRun(Release release) throws IOException {
         Path report = testbed.directory().resolve("report");
         Outcome outcome = release.program(
@@ -41,7 +42,7 @@ final class ReleasedProgramTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RELEASES)
+    @MethodSource(SOME_RELEASES)
     void settingsMeanTheSame(Release release) throws IOException {
         String settings = release.program(
                         "Settings", release.file("settings.txt").toString())

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /// One run: openings on new ensembles, then rounds on the last of them until the time is over.
 final class Soak {
-    /// Downgrades are not supported, so each upgrade needs a new ensemble. There is one more for each such period.
+    /// The soak does not downgrade, so each upgrade needs a new ensemble. There is one more for each such period.
     private static final Duration OPENING_PERIOD = Duration.ofMinutes(40);
 
     /// After a step, latencies are measured for this long.

@@ -7,6 +7,7 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.released.ReleaseBuild;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The soak, with the properties `soak.minutes`, `soak.seed` and `soak.release`; and proof that it notices real damage.
+/// The soak, with the properties `soak.minutes` and `soak.seed`; and proof that it notices real damage.
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 final class SoakTest {
@@ -25,7 +26,7 @@ final class SoakTest {
     void everyPromiseHoldsAndNoResourceGrows() throws Exception {
         long seed = Long.parseLong(System.getProperty("soak.seed", "1"));
         Duration length = Duration.ofMinutes(Integer.parseInt(System.getProperty("soak.minutes", "5")));
-        new Soak(testbed, seed, length).run(LastRelease.recorded().home());
+        new Soak(testbed, seed, length).run(ReleaseBuild.all().getLast().home());
     }
 
     @Test

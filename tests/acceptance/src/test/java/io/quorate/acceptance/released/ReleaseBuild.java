@@ -1,17 +1,20 @@
-package io.quorate.acceptance.soak;
+package io.quorate.acceptance.released;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 
-/// The release from which the soak upgrades: the last line of `src/released/commits`.
-record LastRelease(String version, String commit) {
-    static final Path RELEASED = Archive.CHECKOUT.resolve("tests/acceptance/src/released");
-
-    private static final String PROPERTY = "soak.release";
+/// An earlier release whose servers tests can run: a line of `src/released/commits`.
+public record ReleaseBuild(String version, String commit) {
+    /// Followed by a version, it names the unpacked archive of that release.
+    private static final String PROPERTY = "acceptance.release.";
 
     /// The arguments are the checkout, the commit and the target. Without an installed Maven, it needs today's
     /// wrapper.
@@ -23,15 +26,17 @@ record LastRelease(String version, String commit) {
             tar -xzf dist/target/quorate-*.tar.gz -C "$3" --strip-components=1
             """;
 
-    static LastRelease recorded() throws IOException {
-        String[] words =
-                Files.readAllLines(RELEASED.resolve("commits")).getLast().split(" ", -1);
-        return new LastRelease(words[0], words[1]);
+    /// The newest is the last.
+    public static List<ReleaseBuild> all() throws IOException {
+        return Files.readAllLines(Release.FOLDERS.resolve("commits")).stream()
+                .map(line -> line.split(" ", -1))
+                .map(words -> new ReleaseBuild(words[0], words[1]))
+                .toList();
     }
 
     /// The unpacked archive: the one that the property names, or else one that is built once from the commit.
-    Path home() throws IOException {
-        String given = System.getProperty(PROPERTY, "");
+    public Path home() throws IOException {
+        String given = System.getProperty(PROPERTY + version, "");
         if (!given.isEmpty()) {
             Path home = Path.of(given).toAbsolutePath();
             if (!Files.isExecutable(home.resolve("bin/zkServer.sh"))) {
@@ -40,16 +45,22 @@ record LastRelease(String version, String commit) {
             }
             return home;
         }
-        Path home = Archive.TARGET.resolve("releases").resolve(commit).toAbsolutePath();
-        if (!Files.exists(home)) {
-            build(home);
+        Path builds = Files.createDirectories(Archive.TARGET.resolve("releases").toAbsolutePath());
+        Path home = builds.resolve(commit);
+        // Another test JVM may need the same release.
+        try (var file = FileChannel.open(
+                        builds.resolve(commit + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = file.lock()) {
+            if (!Files.exists(home)) {
+                build(home);
+            }
         }
         return home;
     }
 
     private void build(Path home) throws IOException {
         System.out.println("Building Quorate " + version + " from its commit.");
-        Path unpacked = Files.createTempDirectory(Files.createDirectories(home.resolveSibling(".")), "new");
+        Path unpacked = Files.createTempDirectory(home.resolveSibling("."), "new");
         // Outside the checkout, whose Maven settings would apply.
         Path source = Files.createTempDirectory("quorate_release");
         try {
@@ -62,12 +73,17 @@ record LastRelease(String version, String commit) {
                 throw new AssertionError(
                         ("Cannot build Quorate %s from the commit %s. Fetch the whole history, or name the"
                                         + " unpacked archive with -D%s=DIRECTORY.\n%s")
-                                .formatted(version, commit, PROPERTY, built.err()));
+                                .formatted(version, commit, PROPERTY + version, built.err()));
             }
             Files.move(unpacked, home);
         } finally {
             Testbed.remove(source);
             Testbed.remove(unpacked);
         }
+    }
+
+    @Override
+    public String toString() {
+        return version;
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,7 @@ public final class MemberLifecycle {
     private final long patienceNanos;
 
     private long lastDecisionNanos;
+    private @Nullable Long allInSyncStoppingSinceNanos;
     private String lastWarning = "";
 
     /// @param initMillis `initLimit` as a time
@@ -137,6 +139,9 @@ public final class MemberLifecycle {
         if (now.inSync().isEmpty() || !now.config().equals(before.config())) {
             return false;
         }
+        if (isEnsembleStopping(now, stopping)) {
+            return true;
+        }
         return switch (StopDecision.of(now.config(), now.inSync(), stopping, self, settings.temporary() != null)) {
             case STOP -> true;
             case LEAVE -> {
@@ -152,6 +157,22 @@ public final class MemberLifecycle {
                 yield !settings.stopKeepsQuorum();
             }
         };
+    }
+
+    /// Whether all running voters were asked to stop. A connected voter may be out of sync for a moment, as after a
+    /// change of leader, so it counts as running. That ends after a while, as a dead machine closes no connection.
+    private boolean isEnsembleStopping(Status now, List<ServerId> stopping) {
+        if (!stopping.containsAll(now.inSync())) {
+            allInSyncStoppingSinceNanos = null;
+            return false;
+        }
+        if (allInSyncStoppingSinceNanos == null) {
+            allInSyncStoppingSinceNanos = server.nowNanos();
+        }
+        return server.nowNanos() - allInSyncStoppingSinceNanos >= patienceNanos
+                || server.connectedPeers().stream()
+                        .filter(now.config()::isVoter)
+                        .allMatch(stopping::contains);
     }
 
     private void explainWait(Status now, List<ServerId> stopping) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a voter that was asked to stop does next.
+/// What a voter that was asked to stop does next, if the ensemble is to go on.
 enum StopDecision {
     STOP,
     /// Remove itself from the ensemble, and then stop.
@@ -20,10 +20,6 @@ enum StopDecision {
     /// @param temporary whether `self` leaves the ensemble when it stops
     static StopDecision of(
             EnsembleConfig config, List<ServerId> inSync, List<ServerId> stopping, ServerId self, boolean temporary) {
-        if (stopping.containsAll(inSync)) {
-            // The whole ensemble is being stopped.
-            return STOP;
-        }
         List<ServerId> gone = stopping.subList(0, stopping.indexOf(self) + 1);
         List<ServerId> remaining =
                 inSync.stream().filter(server -> !gone.contains(server)).toList();

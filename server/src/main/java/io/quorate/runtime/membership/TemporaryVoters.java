@@ -82,6 +82,7 @@ final class TemporaryVoters {
 
     /// Fails if the members are no longer those on which the decision was based.
     private void remove(ServerId voter, Status now) throws IOException {
-        server.send(new Request.Reconfig(null, voter.toString(), null, now.config().version()));
+        server.send(
+                new Request.Reconfig(null, voter.toString(), null, now.config().version()));
     }
 }

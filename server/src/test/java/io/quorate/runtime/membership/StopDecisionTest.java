@@ -41,9 +41,7 @@ final class StopDecisionTest {
     }
 
     @Test
-    void noVoterWaitsIfAllStopOrIfNoneCanEverBeSpared() {
-        assertThat(decide(1, "123", "123", "321")).isEqualTo(STOP);
-        assertThat(decide(3, "123", "23", "32")).isEqualTo(STOP);
+    void noVoterWaitsIfNoneCanEverBeSpared() {
         assertThat(decide(2, "12", "12", "2")).isEqualTo(STOP);
     }
 

@@ -83,6 +83,11 @@ record Mutation(
                 changes);
     }
 
+    /// Whether the bug is in code that only the runs under a supervisor execute.
+    boolean needsSupervisor() {
+        return changes.keySet().stream().anyMatch(path -> path.contains("/runtime/membership/"));
+    }
+
     private static boolean needs(String whom, List<String> lines) {
         return lines.stream().anyMatch(line -> line.endsWith("Needs " + whom + "."));
     }

@@ -55,7 +55,9 @@ final class MutationSearch implements Closeable {
         long begun = cpuNanos();
         LongFunction<String[]> original = mutation.needsRecipes()
                 ? new RecipeSeedRun()
-                : new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
+                : mutation.needsSupervisor()
+                        ? new SupervisorSeedRun()
+                        : new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
         LongFunction<String[]> runs = mutant(mutation);
         for (long seed = first; seed <= last; seed++) {
             String[] failure = runs.apply(seed);
@@ -83,10 +85,10 @@ final class MutationSearch implements Closeable {
                 mutation.needsRecipes() ? MutantLoader.RECIPES : MutantLoader.PROJECT,
                 classes);
         try {
-            if (mutation.needsRecipes()) {
-                return (LongFunction<String[]>) loader.loadClass(RecipeSeedRun.class.getName())
-                        .getConstructor()
-                        .newInstance();
+            if (mutation.needsRecipes() || mutation.needsSupervisor()) {
+                Class<?> runs = mutation.needsRecipes() ? RecipeSeedRun.class : SupervisorSeedRun.class;
+                return (LongFunction<String[]>)
+                        loader.loadClass(runs.getName()).getConstructor().newInstance();
             }
             return (LongFunction<String[]>) loader.loadClass(SeedRun.class.getName())
                     .getDeclaredConstructor(boolean.class, boolean.class, boolean.class)

@@ -1,0 +1,139 @@
+package io.quorate.acceptance.baddays;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Testbed;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Runs the comparison, and writes `table.md` and a timeline of each trial to `target/bad-days`. Properties:
+///
+/// - `baddays.schedules`: a regular expression for the names of the schedules; default: all
+/// - `baddays.systems`: `QUORATE` or `APACHE`, to measure one without comparing; default: both
+/// - `baddays.home`: an unpacked archive of Quorate; default: this build
+/// - `baddays.seed`: draws other schedules; default: 1
+/// - `baddays.together`: how many schedules run at the same time; default: 3
+/// - `baddays.repeats`: how often a schedule is repeated before Quorate counts as worse; default: 1
+@Tag("long")
+@Tag("alone")
+@EnabledOnOs(OS.LINUX)
+final class BadDaysTest {
+    private static final Path REPORT = Archive.TARGET.resolve("bad-days");
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    private interface Phase {
+        void of(Trial trial) throws Exception;
+    }
+
+    @Test
+    void quorateIsNoWorseThanZooKeeper() throws Exception {
+        String names = System.getProperty("baddays.schedules", ".*");
+        List<Schedule> open = Schedule.all(Long.getLong("baddays.seed", 1)).stream()
+                .filter(schedule -> schedule.name().matches(names))
+                .toList();
+        assertThat(open).as("schedules named %s", names).isNotEmpty();
+        Testbed.remove(REPORT);
+        Files.createDirectories(REPORT);
+
+        var rows = new LinkedHashMap<Schedule, Row>();
+        for (int round = 0; round <= Integer.getInteger("baddays.repeats", 1); round++) {
+            var batches = open.stream().gather(Gatherers.windowFixed(Integer.getInteger("baddays.together", 3)));
+            for (List<Schedule> batch : batches.toList()) {
+                for (Row row : runTogether(batch, round)) {
+                    System.out.print(row.schedule().name() + " " + row.line());
+                    rows.put(row.schedule(), row);
+                }
+                Files.writeString(REPORT.resolve("table.md"), Row.table(rows.values()));
+            }
+            // A stall of the machine can hit one ensemble only. It is no excuse for two owners.
+            open = rows.values().stream()
+                    .filter(row -> !row.worse().isEmpty() && !row.worse().contains(Column.TWO_OWNERS))
+                    .map(Row::schedule)
+                    .toList();
+        }
+
+        assertThat(rows.values().stream()
+                        .filter(row -> !row.worse().isEmpty())
+                        .map(row -> row.schedule().name() + " " + row.worse()))
+                .as("where Quorate is worse; see %s", REPORT)
+                .isEmpty();
+    }
+
+    /// All trials end a phase before the next begins, so that starting servers do not disturb a measurement.
+    private List<Row> runTogether(List<Schedule> schedules, int round) throws Exception {
+        List<Flavor> flavors = Stream.of(
+                        System.getProperty("baddays.systems", "QUORATE,APACHE").split(",", -1))
+                .map(Flavor::valueOf)
+                .toList();
+        var trials = new ArrayList<Trial>();
+        var results = new ConcurrentHashMap<Trial, Result>();
+        try {
+            for (Schedule schedule : schedules) {
+                flavors.forEach(flavor -> trials.add(new Trial(testbed, schedule, flavor, BadDaysTest::launch)));
+            }
+            inParallel(trials, Trial::startServers);
+            inParallel(trials, Trial::startClients);
+            inParallel(trials, trial -> {
+                String timeline = "%s-%s-%d.txt".formatted(trial.schedule.name(), trial.flavor, round + 1);
+                results.put(trial, trial.run(REPORT.resolve(timeline)));
+            });
+        } finally {
+            inParallel(trials, Trial::close);
+        }
+        return schedules.stream().map(schedule -> rowOf(schedule, results)).toList();
+    }
+
+    private static Row rowOf(Schedule schedule, Map<Trial, Result> results) {
+        var byFlavor = new EnumMap<Flavor, Result>(Flavor.class);
+        results.forEach((trial, result) -> {
+            if (trial.schedule.equals(schedule)) {
+                byFlavor.put(trial.flavor, result);
+            }
+        });
+        return new Row(schedule, byFlavor);
+    }
+
+    private static void launch(Member server) {
+        String home = System.getProperty("baddays.home");
+        if (home != null && server.flavor() == Flavor.QUORATE) {
+            server.startFrom(Path.of(home).toAbsolutePath());
+        } else {
+            server.start();
+        }
+    }
+
+    private static void inParallel(List<Trial> trials, Phase phase) throws Exception {
+        List<Callable<Trial>> tasks = trials.stream()
+                .<Callable<Trial>>map(trial -> () -> {
+                    phase.of(trial);
+                    return trial;
+                })
+                .toList();
+        try (var threads = Executors.newCachedThreadPool()) {
+            for (Future<Trial> task : threads.invokeAll(tasks)) {
+                var _ = task.get();
+            }
+        }
+    }
+}

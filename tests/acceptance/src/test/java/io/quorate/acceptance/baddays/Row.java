@@ -1,0 +1,50 @@
+package io.quorate.acceptance.baddays;
+
+import static java.util.stream.Collectors.joining;
+
+import io.quorate.acceptance.harness.Flavor;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The results of one schedule, for one system or for both.
+record Row(Schedule schedule, Map<Flavor, Result> results) {
+    /// The columns in which Quorate is worse. Empty unless both systems have run.
+    List<Column> worse() {
+        Result quorate = results.get(Flavor.QUORATE);
+        Result zooKeeper = results.get(Flavor.APACHE);
+        if (quorate == null || zooKeeper == null) {
+            return List.of();
+        }
+        return Stream.of(Column.values())
+                .filter(column -> column.isWorse(quorate, zooKeeper, schedule))
+                .toList();
+    }
+
+    /// A line of a Markdown table. Figures in which Quorate is worse are bold.
+    String line() {
+        return line(schedule.description(), Stream.of(Column.values()).map(this::cell));
+    }
+
+    private String cell(Column column) {
+        String figures = Stream.of(Flavor.QUORATE, Flavor.APACHE)
+                .map(results::get)
+                .map(result -> result == null ? "-" : column.format(result))
+                .collect(joining(" / "));
+        return worse().contains(column) ? "**" + figures + "**" : figures;
+    }
+
+    static String table(Collection<Row> rows) {
+        return "Each cell is Quorate / ZooKeeper.\n\n"
+                + line("faults", Stream.of(Column.values()).map(column -> column.title))
+                + line("---", Stream.of(Column.values()).map(_ -> "---"))
+                + rows.stream().map(Row::line).collect(joining())
+                + "\n"
+                + Column.NOISE;
+    }
+
+    private static String line(String first, Stream<String> cells) {
+        return cells.collect(joining(" | ", "| " + first + " | ", " |\n"));
+    }
+}

@@ -1,0 +1,188 @@
+package io.quorate.acceptance.baddays;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.baddays.Journal.Kind;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.EnsembleProxies;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.HangingDisk;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.TcpProxy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// One schedule against one system. Call {@link #startServers}, {@link #startClients} and {@link #run}, in this order.
+final class Trial implements AutoCloseable {
+    /// The values of the sample configuration of both systems, and the defaults that the harness would override.
+    private static final Map<String, String> SHIPPED = Map.of(
+            "tickTime", "2000",
+            "initLimit", "10",
+            "syncLimit", "5",
+            "minSessionTimeout", "4000",
+            "maxSessionTimeout", "40000");
+
+    /// For the clients to queue for their locks, and for the servers to compile their code.
+    private static final Duration WARM_UP = Duration.ofSeconds(4);
+
+    /// After the last fault, for the clients to reconnect and to learn of expired sessions.
+    private static final Duration AFTERMATH = Duration.ofSeconds(6);
+
+    /// After this time, a trial no longer waits for the locks of the dead holders.
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    final Schedule schedule;
+    final Flavor flavor;
+    private final Consumer<Member> launcher;
+    private final Ensemble ensemble;
+    private final Journal journal = new Journal();
+    private final List<HangingDisk> disks = new ArrayList<>();
+    private final List<CuratorClient> curators = new ArrayList<>();
+    private final KazooClients kazoo;
+
+    /// The only way to a server for the holders that die. To the server, closing it is like `kill -9` of the client.
+    private final List<TcpProxy> lifelines = new ArrayList<>();
+
+    private final List<String> dying = new ArrayList<>();
+
+    /// @param launcher starts a server of the flavor
+    Trial(Testbed testbed, Schedule schedule, Flavor flavor, Consumer<Member> launcher) {
+        this.schedule = schedule;
+        this.flavor = flavor;
+        this.launcher = launcher;
+        ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(Collections.nCopies(3, flavor)), SHIPPED)
+                .asProcesses();
+        kazoo = testbed.closing(new KazooClients(testbed.directory(), journal));
+    }
+
+    /// Server 3 leads, as it has the highest id in the first quorum.
+    void startServers() {
+        for (Member member : ensemble.members()) {
+            assertThat(member.config()).content().doesNotContain("leaderTimeoutMillis", "maxClientHoldMillis");
+            disks.add(new HangingDisk(member));
+        }
+        launcher.accept(ensemble.member(1));
+        launcher.accept(ensemble.member(3));
+        ensemble.awaitServing();
+        launcher.accept(ensemble.member(2));
+        ensemble.awaitServing();
+    }
+
+    void startClients() throws Exception {
+        Member leader = ensemble.leader();
+        List<Member> servers = Stream.concat(ensemble.allExcept(leader).stream(), Stream.of(leader))
+                .toList();
+        for (Client client : Client.of("curator")) {
+            curators.add(new CuratorClient(client, hostsFor(client, servers), journal));
+            curators.getLast().start();
+        }
+        for (Client client : Client.of("kazoo")) {
+            kazoo.start(client, hostsFor(client, servers));
+        }
+    }
+
+    private String hostsFor(Client client, List<Member> servers) {
+        if (client.dies()) {
+            dying.add(client.name());
+            lifelines.add(TcpProxy.to(servers.get(client.server()).clientPort()));
+            return lifelines.getLast().address();
+        }
+        var rotated = new ArrayList<>(servers);
+        Collections.rotate(rotated, -client.server());
+        return Ensemble.connectString(rotated);
+    }
+
+    /// @param timeline the file for what has happened when
+    Result run(Path timeline) throws IOException, InterruptedException {
+        Thread.sleep(WARM_UP);
+        for (Member member : ensemble.members()) {
+            long sessions =
+                    member.ask("cons").lines().filter(it -> it.contains("sid=")).count();
+            note(member + " is " + member.mode().map(Enum::name).orElse("not serving") + ", sessions: " + sessions);
+        }
+        long startNanos = System.nanoTime();
+        dying.forEach(name -> journal.add(name, Kind.DIED, ""));
+        lifelines.forEach(TcpProxy::disconnect);
+        for (Fault fault : schedule.faults()) {
+            Thread.sleep(fault.afterMillis());
+            inject(fault);
+        }
+        Thread.sleep(AFTERMATH);
+        while (true) {
+            long endNanos = System.nanoTime();
+            kazoo.collect();
+            Result result = journal.result(startNanos, endNanos);
+            if (result.deadLocksAreFree() || endNanos - startNanos > PATIENCE.toNanos()) {
+                Files.write(timeline, journal.timeline(startNanos, endNanos));
+                assertThat(ensemble.running()).as("servers at the end").isEqualTo(ensemble.members());
+                return result;
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    /// Returns when the fault is over.
+    private void inject(Fault fault) throws IOException, InterruptedException {
+        Member leader = ensemble.leader();
+        Member follower = ensemble.allExcept(leader).getFirst();
+        Member target = fault.target() == Fault.Target.LEADER ? leader : follower;
+        List<Member> others = ensemble.allExcept(target);
+        EnsembleProxies network = ensemble.proxies();
+        HangingDisk disk = disks.get(target.id() - 1);
+
+        note(fault + ": server " + target.id());
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(fault.lengthMillis());
+        switch (fault.kind()) {
+            case PAUSE -> target.freeze();
+            case CUT -> network.partition(List.of(target), others);
+            case CUT_OUTGOING -> others.forEach(other -> network.stall(target, other));
+            case CUT_INCOMING -> others.forEach(other -> network.stall(other, target));
+            case CUT_LINK -> network.partition(List.of(leader), List.of(follower));
+            case HANGING_DISK -> disk.hang();
+            case HANGING_DISK_AND_CUT -> {
+                disk.hang();
+                network.partition(List.of(target), others);
+            }
+            case KILL -> target.kill();
+            case STOP -> target.stop();
+        }
+        TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
+        switch (fault.kind()) {
+            case PAUSE -> target.thaw();
+            case CUT, CUT_OUTGOING, CUT_INCOMING, CUT_LINK, HANGING_DISK, HANGING_DISK_AND_CUT -> {
+                disk.resume();
+                network.heal();
+            }
+            case KILL, STOP -> launcher.accept(target);
+        }
+        note("the fault is over");
+        if (fault.kind() == Fault.Kind.KILL || fault.kind() == Fault.Kind.STOP) {
+            // Otherwise a slow start would overlap with the next fault, and cost the quorum.
+            var _ = target.awaitServing();
+        }
+    }
+
+    private void note(String text) {
+        journal.add("-", Kind.NOTE, text);
+    }
+
+    @Override
+    public void close() {
+        kazoo.close();
+        curators.forEach(CuratorClient::close);
+        lifelines.forEach(TcpProxy::close);
+        ensemble.close();
+    }
+}

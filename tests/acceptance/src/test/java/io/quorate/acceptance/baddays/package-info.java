@@ -1,0 +1,12 @@
+/// Compares Quorate with ZooKeeper on bad days, by what applications notice.
+///
+/// The same {@link io.quorate.acceptance.baddays.Schedule} of faults runs against an ensemble of each system, at the
+/// same time and with the shipped settings. The clients are Curator and kazoo. Faults affect only the servers: each
+/// client can always reach all three.
+///
+/// Unlike other tests, these wait for times and compare times, as times are their subject. The limit is ZooKeeper's
+/// result on the same machine at the same moment, plus the noise of a {@link io.quorate.acceptance.baddays.Column}.
+@NullMarked
+package io.quorate.acceptance.baddays;
+
+import org.jspecify.annotations.NullMarked;

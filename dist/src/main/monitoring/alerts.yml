@@ -224,6 +224,17 @@ groups:
 
   - name: quorate-data
     rules:
+      - alert: QuorateWritesLost
+        expr: condition_active{key="writes_lost"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} keeps acknowledged writes that the ensemble has lost"
+          description: >-
+            Another server has probably voted with an older copy of its data. Read the kept files with quorate log,
+            repeat the writes that you need, and move the files away.
+          runbook: docs/runbooks.md#acknowledged-writes-are-lost
+
       - alert: QuorateDigestMismatch
         expr: condition_active{key="digest_mismatch"} == 1
         labels:

@@ -37,6 +37,11 @@ export const CONDITIONS = {
   '%s clients': '%s 个客户端',
   'Sessions: %s.': '会话：%s。',
 
+  'The ensemble has lost acknowledged writes, which this server has kept aside.':
+    '集群丢失了已确认的写入，该服务器已将其另行保存。',
+  'Read them with quorate log, and repeat those that you need. Then move the kept files out of the data directories.':
+    '用 quorate log 查看这些写入，重做需要的部分，然后把保存的文件移出数据目录。',
+  'Files: %s.': '文件：%s。',
   'Within the last hour, this server\'s data differed from the leader\'s: the digests were unequal.':
     '最近一小时内，该服务器的数据曾与 leader 不一致：摘要不同。',
   'Its log names the txn. A follower or observer reloads the leader\'s data by itself. Compare all servers with quorate doctor, and check this machine\'s memory and disk.':
@@ -114,6 +119,7 @@ export const CONDITIONS = {
   'This server has lost its data, and is rejoining.': '该服务器丢失了数据，正在重新加入集群。',
   'This server has damaged files, and is rejoining.': '该服务器有文件损坏，正在重新加入集群。',
   'This server has a history that the ensemble has abandoned, and is rejoining.': '该服务器的历史已被集群放弃，正在重新加入集群。',
+  'This server was started on an older copy of its data, and is rejoining.': '该服务器使用了较旧的数据副本启动，正在重新加入集群。',
   'Server %s has lost its data, and is rejoining.': '服务器 %s 丢失了数据，正在重新加入集群。',
   'Servers %s have lost their data, and are rejoining.': '服务器 %s 丢失了数据，正在重新加入集群。',
   'Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader\'s data.':

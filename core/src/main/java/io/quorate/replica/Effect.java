@@ -9,6 +9,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -115,6 +116,13 @@ public sealed interface Effect {
     /// command never becomes durable before this one.
     record SaveRejoin(Rejoin reason) implements StorageCommand {}
 
+    /// The history has committed txns that the leader lacks. The {@link InstallSnapshot} that follows must keep the
+    /// old files, and leave a note for the operator. There is no completion event.
+    ///
+    /// @param committed the last txn that is known to have been committed
+    /// @param snapshot the zxid of the leader's snapshot
+    record KeepLostWrites(Zxid committed, Zxid snapshot) implements StorageCommand {}
+
     /// Replace all data on disk with `tree`.
     record InstallSnapshot(Tree tree) implements StorageCommand {}
 
@@ -197,6 +205,10 @@ public sealed interface Effect {
     ///
     /// @param withoutData the voters that are rejoining, including this one
     record CannotRejoin(List<ServerId> withoutData) implements Report {}
+
+    /// To be kept for the next start. It is no storage command, as it may be written late or never, and must not
+    /// delay the log.
+    record Progressed(Progress progress) implements Report {}
 
     /// A problem that needs an operator's attention.
     record Warning(String message) implements Report {}

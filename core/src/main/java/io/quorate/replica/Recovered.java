@@ -1,6 +1,7 @@
 package io.quorate.replica;
 
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.tree.Tree;
@@ -15,6 +16,8 @@ import java.util.Map;
 /// @param declaredNew whether the operator has initialized the directory for a new server
 /// @param replayed the amount of log that was replayed after the snapshot
 /// @param peerTxnLimits the maximum txn size of each server; see {@link Effect.SavePeerTxnLimits}
+/// @param progress that of an earlier {@link Effect.Progressed}, not necessarily the last
+/// @param syncsLog false if a power failure may remove txns that were reported as flushed
 public record Recovered(
         Tree tree,
         List<LoggedTxn> recent,
@@ -24,7 +27,9 @@ public record Recovered(
         boolean declaredNew,
         Replayed replayed,
         Map<ServerId, Integer> peerTxnLimits,
-        Roster roster) {
+        Roster roster,
+        Progress progress,
+        boolean syncsLog) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
@@ -38,6 +43,31 @@ public record Recovered(
     /// @param bytes the total size of the replayed txns
     public record Replayed(long txns, long bytes) {
         public static final Replayed NOTHING = new Replayed(0, 0);
+    }
+
+    /// The state of a server that has recorded no progress.
+    public Recovered(
+            Tree tree,
+            List<LoggedTxn> recent,
+            long acceptedEpoch,
+            long currentEpoch,
+            Rejoin rejoin,
+            boolean declaredNew,
+            Replayed replayed,
+            Map<ServerId, Integer> peerTxnLimits,
+            Roster roster) {
+        this(
+                tree,
+                recent,
+                acceptedEpoch,
+                currentEpoch,
+                rejoin,
+                declaredNew,
+                replayed,
+                peerTxnLimits,
+                roster,
+                Progress.NONE,
+                true);
     }
 
     /// The state of a server that knows nothing about the ensemble's past.

@@ -9,5 +9,7 @@ public enum Rejoin {
     /// Its files are unusable. They stay untouched until a leader admits the server.
     DAMAGED,
     /// Its history is from before a recovery, which has abandoned it.
-    SUPERSEDED
+    SUPERSEDED,
+    /// Its files are an older copy: another server knows that it had come further.
+    OUTDATED
 }

@@ -14,12 +14,14 @@ import java.util.TreeSet;
 /// @param memoryLimits the memory limit that each other server has reported, in bytes
 /// @param birthMillis when the first leader of this history was elected, since 1970; 0 if unknown
 /// @param lastBackupMillis when the latest backup was taken, since 1970; 0 if none is known
+/// @param joinedMillis when this server last joined a leader after a start, since 1970; 0 if unknown
 public record Roster(
         long recoveredEpoch,
         Set<ServerId> formerMembers,
         Map<ServerId, Long> memoryLimits,
         long birthMillis,
-        long lastBackupMillis) {
+        long lastBackupMillis,
+        long joinedMillis) {
     public static final Roster EMPTY = new Roster(0, Set.of(), Map.of());
 
     public Roster {
@@ -34,5 +36,14 @@ public record Roster(
     public Roster(
             long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
         this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
+    }
+
+    public Roster(
+            long recoveredEpoch,
+            Set<ServerId> formerMembers,
+            Map<ServerId, Long> memoryLimits,
+            long birthMillis,
+            long lastBackupMillis) {
+        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, lastBackupMillis, 0);
     }
 }

@@ -149,6 +149,9 @@ final class MeteredServer {
                 log.writeBuffer(txn.encoded());
                 unflushed = txn.zxid();
             }
+            case Effect.Progressed _, Effect.SendNotification _ -> {
+                // These depend on the time, not on the number of operations.
+            }
             default -> throw new IllegalStateException("unexpected effect under a steady load: " + effect);
         }
     }

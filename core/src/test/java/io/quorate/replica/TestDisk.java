@@ -2,6 +2,7 @@ package io.quorate.replica;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
@@ -24,6 +25,11 @@ final class TestDisk {
     Rejoin rejoin = Rejoin.NONE;
 
     Roster roster = Roster.EMPTY;
+    Progress progress = Progress.NONE;
+    boolean syncsLog = true;
+
+    /// The states that were kept because they have lost writes.
+    final List<Tree> kept = new ArrayList<>();
 
     private Tree base = Tree.initial();
     private final List<LoggedTxn> log = new ArrayList<>();
@@ -106,7 +112,31 @@ final class TestDisk {
         clearHistory();
         acceptedEpoch = 0;
         roster = Roster.EMPTY;
+        progress = Progress.NONE;
         rejoin = Rejoin.NONE;
+    }
+
+    /// Simulates a volume snapshot.
+    ///
+    /// @return restores it
+    Runnable copy() {
+        Recovered state = recover();
+        Tree copiedBase = base;
+        return () -> {
+            base = copiedBase;
+            log.clear();
+            log.addAll(state.recent());
+            acceptedEpoch = state.acceptedEpoch();
+            currentEpoch = state.currentEpoch();
+            rejoin = state.rejoin();
+            roster = state.roster();
+            progress = state.progress();
+        };
+    }
+
+    /// Simulates a power failure with `forceSync=no`.
+    void loseTxnsAfter(Zxid zxid) {
+        log.removeIf(txn -> txn.zxid().isAfter(zxid));
     }
 
     /// Simulates `quorate recover`.
@@ -141,7 +171,9 @@ final class TestDisk {
                 declaredNew,
                 none,
                 peerTxnLimits,
-                roster);
+                roster,
+                progress,
+                syncsLog);
     }
 
     private Tree tree() {
@@ -185,6 +217,10 @@ final class TestDisk {
                     clearHistory();
                 }
                 rejoin = reason == Rejoin.DAMAGED ? Rejoin.EMPTY : reason;
+                yield null;
+            }
+            case Effect.KeepLostWrites _ -> {
+                kept.add(tree());
                 yield null;
             }
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);

@@ -410,6 +410,7 @@ class TestEnsemble extends TestSettings {
                 case Effect.SendLog command -> logs.send(server, command);
                 case Effect.CloseLink(LinkId link) -> network.close(server, link);
                 case Effect.StorageCommand command -> server.disk.submit(command);
+                case Effect.Progressed(var progress) -> server.disk.progress = progress;
                 case Effect.Report report -> report(server, report);
             }
         }

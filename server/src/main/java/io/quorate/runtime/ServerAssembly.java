@@ -18,6 +18,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.DiskCare;
 import io.quorate.runtime.disk.LogScanner;
 import io.quorate.runtime.disk.MembershipFiles;
+import io.quorate.runtime.disk.ProgressThread;
 import io.quorate.runtime.disk.SnapshotThread;
 import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.disk.StorageThread;
@@ -106,7 +107,10 @@ final class ServerAssembly {
                 fatalErrors);
         startOracle(inbox);
         SnapshotRestorer restorer = new SnapshotRestorer(inbox::postWithoutBlocking);
-        ConditionMonitor.start(stats, recentEvents, shutdown);
+        ProgressThread progress = new ProgressThread(directory, fatalErrors);
+        progress.start();
+        shutdown.add(progress::stop);
+        ConditionMonitor.start(stats, recentEvents, directory.lostWrites()::keptFiles, shutdown);
         // The admin server starts first: scripts wait for the client port and then send HTTP requests.
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
@@ -122,6 +126,7 @@ final class ServerAssembly {
                 recentEvents,
                 restorer::onRestored,
                 stats.leaderChanges()::onRefused,
+                progress::save,
                 servers -> startup.cannotRejoin(directory, servers));
         EffectExecutor effects = new EffectExecutor(
                 clients,

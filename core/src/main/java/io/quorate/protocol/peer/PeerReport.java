@@ -6,15 +6,18 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What a server tells the others about itself and the ensemble's past, at the end of a message:
 ///
 /// ```
 /// long MARKER, boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes,
-/// long lastBackupMillis, int count, { long formerMember }...
+/// long lastBackupMillis, int count, { long formerMember }...,
+/// optionally long PROGRESS_MARKER, boolean outdated, Progress
 /// ```
 ///
-/// ZooKeeper and earlier releases ignore these trailing bytes, and never send them.
+/// ZooKeeper and releases before 0.3.0 ignore these trailing bytes, and never send them. 0.3.0 ignores the optional
+/// part.
 ///
 /// @param rejoining whether the sender may lack txns that it has acknowledged, and must not count for a quorum
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if the sender knows of none
@@ -22,19 +25,47 @@ import java.util.List;
 /// @param memoryLimitBytes the largest tree that the sender can hold; 0 for no limit
 /// @param lastBackupMillis when the latest backup that the sender knows of was taken, since 1970; 0 for none
 /// @param formerMembers the voters that are known to have had a leader's history since that recovery
+/// @param outdated whether the sender is rejoining with an older copy of its files, so that it may have accepted a
+///     higher epoch than they show
+/// @param progress null if the sender does not track it
 public record PeerReport(
         boolean rejoining,
         long recoveredEpoch,
         long birthMillis,
         long memoryLimitBytes,
         long lastBackupMillis,
-        List<ServerId> formerMembers) {
+        List<ServerId> formerMembers,
+        boolean outdated,
+        @Nullable Progress progress) {
     public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
 
     private static final long MARKER = 0x51756f7261746534L;
+    private static final long PROGRESS_MARKER = 0x51756f7261746550L;
 
     public PeerReport {
         formerMembers = List.copyOf(formerMembers);
+    }
+
+    public PeerReport(
+            boolean rejoining,
+            long recoveredEpoch,
+            long birthMillis,
+            long memoryLimitBytes,
+            long lastBackupMillis,
+            List<ServerId> formerMembers) {
+        this(rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers, false, null);
+    }
+
+    public PeerReport with(boolean isOutdated, @Nullable Progress known) {
+        return new PeerReport(
+                rejoining,
+                recoveredEpoch,
+                birthMillis,
+                memoryLimitBytes,
+                lastBackupMillis,
+                formerMembers,
+                isOutdated,
+                known);
     }
 
     void write(JuteWriter out) {
@@ -49,6 +80,11 @@ public record PeerReport(
         out.writeLong(lastBackupMillis);
         out.writeInt(formerMembers.size());
         formerMembers.forEach(server -> out.writeLong(server.value()));
+        if (progress != null) {
+            out.writeLong(PROGRESS_MARKER);
+            out.writeBoolean(outdated);
+            progress.write(out);
+        }
     }
 
     static PeerReport read(JuteReader in) {
@@ -68,7 +104,8 @@ public record PeerReport(
         for (int left = in.readCount(Long.BYTES); left > 0; left--) {
             formerMembers.add(new ServerId(in.readLong()));
         }
-        return new PeerReport(
+        PeerReport report = new PeerReport(
                 rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
+        return in.skipMarker(PROGRESS_MARKER) ? report.with(in.readBoolean(), Progress.read(in)) : report;
     }
 }

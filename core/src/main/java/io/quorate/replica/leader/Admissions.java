@@ -76,13 +76,14 @@ public final class Admissions {
         }
     }
 
-    /// A server without an accepted epoch may also have lost its promise to a candidate that is not connected here.
+    /// A server whose accepted epoch is gone or old may have lost its promise to a candidate that is not connected
+    /// here.
     /// That candidate gives up after `initLimit` in each of the two phases in which it could still use the promise.
     private boolean isConfirmed(Waiting each) {
         long waitedNanos =
                 clock.nowNanos() - askedAtNanos.getOrDefault(each.info().server(), clock.nowNanos());
         return heartbeats.isQuorumWith(each::isConfirmedBy)
-                && (each.info().acceptedEpoch() > 0
+                && ((each.info().acceptedEpoch() > 0 && !each.info().report().outdated())
                         || membership.configurations().voterIds().stream().allMatch(voter -> isPresent(voter, each))
                         || waitedNanos >= 2 * clock.ticksNanos(settings.initLimitTicks()));
     }

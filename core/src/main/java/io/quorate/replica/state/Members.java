@@ -35,6 +35,7 @@ public final class Members {
     private long recoveredEpoch;
     private long birthMillis;
     private long lastBackupMillis;
+    private long joinedMillis;
     private Roster saved;
 
     Members(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
@@ -50,6 +51,7 @@ public final class Members {
         if (fitsHistory && guards.healsFromPeers()) {
             recoveredEpoch = saved.recoveredEpoch();
             birthMillis = saved.birthMillis();
+            joinedMillis = saved.joinedMillis();
             former.addAll(saved.formerMembers());
         }
     }
@@ -98,7 +100,7 @@ public final class Members {
     /// Persists the roster if it has changed.
     void save() {
         former.removeIf(server -> membership.configurations().member(server) == null);
-        Roster roster = new Roster(recoveredEpoch, former, memoryLimits, birthMillis, lastBackupMillis);
+        Roster roster = new Roster(recoveredEpoch, former, memoryLimits, birthMillis, lastBackupMillis, joinedMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
@@ -112,6 +114,14 @@ public final class Members {
 
     void onBackup(long takenMillis, long nowMillis) {
         lastBackupMillis = LastBackup.later(lastBackupMillis, takenMillis, nowMillis);
+    }
+
+    long joinedMillis() {
+        return joinedMillis;
+    }
+
+    void setJoinedMillis(long millis) {
+        joinedMillis = millis;
     }
 
     long birthMillis() {

@@ -4,6 +4,8 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
@@ -13,6 +15,8 @@ import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Whether this server may vote. It loses that right with its data, and regains it with a leader's history. The
@@ -33,11 +37,16 @@ public final class Standing {
     private final Members members;
     private final LocalSessions localSessions;
     private final Lineage lineage;
+    private final Marks marks;
+    private final Rollbacks rollbacks;
     private final Election election;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final boolean declaredNew;
     private final boolean usesObserverMasters;
+    /// The members whose last notification was a vote.
+    private final Set<ServerId> looking = new TreeSet<>();
+
     private Rejoin reason;
     private Right right;
     private PeerReport report = PeerReport.NONE;
@@ -66,6 +75,11 @@ public final class Standing {
         this.clock = clock;
         this.outbox = outbox;
         lineage = new Lineage(history, members, clock, outbox);
+        marks = new Marks(self, recovered, history, membership, members);
+        rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, this::updateRight);
+        if (recovered.rejoin() == Rejoin.SUPERSEDED) {
+            marks.forgetOwnHistory();
+        }
         declaredNew = recovered.declaredNew();
         reason = recovered.rejoin();
         // A server that had synchronized since the recovery would be a former member in its own roster.
@@ -80,6 +94,10 @@ public final class Standing {
 
     public Rejoin reason() {
         return reason;
+    }
+
+    public Rollbacks rollbacks() {
+        return rollbacks;
     }
 
     /// What this server tells the others.
@@ -102,8 +120,34 @@ public final class Standing {
                         "Server %s has an older history, which this server had lost when it began its own"
                                 .formatted(from));
             }
+            if (notification.state() == ServerState.LOOKING) {
+                looking.add(from);
+            } else {
+                looking.remove(from);
+            }
         }
-        return onReport(from, notification.report());
+        boolean hasChanged = onReport(from, notification.report());
+        return voteIfNoBetterHistoryCanCome() || hasChanged;
+    }
+
+    /// If the voters that are not rejoining are no quorum, the operator has probably restored all servers, from copies
+    /// of different moments. Once each voter takes part in the election, waiting cannot bring a better history.
+    private boolean voteIfNoBetterHistoryCanCome() {
+        if (reason != Rejoin.OUTDATED || !election.isSearching() || !history.isIdle() || !isWaitingInVain()) {
+            return false;
+        }
+        reason = Rejoin.NONE;
+        outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
+        outbox.warn("All voters are present, and too many have gone back in time to do without them. This server votes"
+                + " again; writes that none of them has are lost");
+        publish();
+        return true;
+    }
+
+    private boolean isWaitingInVain() {
+        return rejoining(false).lacksQuorum()
+                && membership.config().voterIds().stream()
+                        .allMatch(voter -> voter.equals(self) || looking.contains(voter));
     }
 
     /// Whether the sender has another history than this server, so that its notification must be ignored.
@@ -114,6 +158,9 @@ public final class Standing {
     /// This server begins to lead, or to look for a leader.
     public void setLeading(boolean leading) {
         lineage.setLeading(leading);
+        if (leading) {
+            onJoining();
+        }
         publish();
     }
 
@@ -126,8 +173,17 @@ public final class Standing {
         if (membership.configurations().member(from) != null) {
             members.onBackup(theirs.lastBackupMillis(), clock.wallMillis());
         }
-        if (reason == Rejoin.NONE) {
+        if (reason == Rejoin.NONE || reason == Rejoin.OUTDATED) {
             checkOwnHistory(from);
+        }
+        if (rollbacks.isEnabled()
+                && !from.equals(self)
+                && membership.configurations().member(from) != null
+                && !isForeign(from, theirs)) {
+            rollbacks.onReport(from, theirs.progress());
+            if (!rollbacks.isBroadcasting()) {
+                checkOwnMark(from, theirs.progress());
+            }
         }
         publish();
         return right != before;
@@ -162,6 +218,18 @@ public final class Standing {
         }
     }
 
+    /// Not for a server that has its leader's history: it has nothing to wait for.
+    private void checkOwnMark(ServerId from, @Nullable Progress theirs) {
+        Progress.Mark known = theirs == null ? Progress.Mark.NONE : theirs.markOf(self);
+        boolean matters = history.currentEpoch() > 0 && !declaredNew && mayHoldTheOnlyCopy();
+        if (marks.takeProofOfRollback(known) && reason == Rejoin.NONE && matters) {
+            begin(
+                    Rejoin.OUTDATED,
+                    "This server has gone back in time: server %s knows a later state of it, at zxid %s, so its data directory is an older copy"
+                            .formatted(from, known.zxid()));
+        }
+    }
+
     /// An empty vote is harmless if another voter is in every quorum, and thus has every committed txn.
     private boolean mayHoldTheOnlyCopy() {
         Configurations configurations = membership.configurations();
@@ -173,6 +241,9 @@ public final class Standing {
         reason = why;
         // Their clients have seen the abandoned history.
         localSessions.clear();
+        if (why == Rejoin.SUPERSEDED) {
+            rollbacks.forgetOwnHistory();
+        }
         outbox.emit(new Effect.SaveRejoin(why));
         outbox.warn(cause + ". It serves no clients and cannot lead until it has a leader's history");
     }
@@ -186,22 +257,28 @@ public final class Standing {
             right = isNewToHistory && !members.isFormer(self) ? Right.SUPPORT : Right.NONE;
         }
         PeerReport current = members.report(right == Right.NONE, right == Right.FULL && lineage.showsBirth());
-        if (!current.equals(report)) {
-            report = current;
-            hasNews = true;
-            election.setReport(current);
-        }
+        hasNews |= !current.equals(report.with(false, null));
+        report = rollbacks.isEnabled() ? current.with(reason == Rejoin.OUTDATED, marks.toReport()) : current;
+        election.setReport(report);
     }
 
     /// A leader has admitted this server, which is about to write to its disk. Without the marker, a part of the
     /// leader's history would look like a whole one after a crash.
     public void onAdmitted() {
-        lineage.onAdmitted(reason != Rejoin.NONE);
+        // An older copy is of the same history.
+        lineage.onAdmitted(reason != Rejoin.NONE && reason != Rejoin.OUTDATED);
+        onJoining();
         if (reason != Rejoin.NONE) {
             outbox.emit(new Effect.SaveRejoin(reason));
             reason = reason == Rejoin.DAMAGED ? Rejoin.EMPTY : reason;
         }
         publish();
+    }
+
+    private void onJoining() {
+        if (rollbacks.isEnabled()) {
+            marks.onJoining(clock.wallMillis());
+        }
     }
 
     /// This server has a leader's history and epoch on disk.
@@ -214,6 +291,9 @@ public final class Standing {
         ServerId leader = election.leader();
         if (leader != null && knowsItsLeader()) {
             lineage.adoptBirthOf(leader);
+        }
+        if (leader != null) {
+            rollbacks.onSynchronized(leader);
         }
         publish();
     }

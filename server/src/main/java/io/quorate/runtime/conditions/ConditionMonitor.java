@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,19 +32,25 @@ public final class ConditionMonitor {
         this.stats = stats;
     }
 
+    /// @param lostWrites the files with writes that the ensemble has lost; null if there are none
     /// @param shutdown receives the thread
-    public static void start(LiveServerStats stats, RecentEvents events, ShutdownSequence shutdown) {
+    public static void start(
+            LiveServerStats stats,
+            RecentEvents events,
+            Supplier<@Nullable String> lostWrites,
+            ShutdownSequence shutdown) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("conditions").factory());
         shutdown.add(timer::shutdownNow);
-        for (ConditionCheck check : checks(stats, events)) {
+        for (ConditionCheck check : checks(stats, events, lostWrites)) {
             stats.conditionTracker().add(check);
             repeat(timer, SAMPLE_SECONDS, () -> check.sample(System.nanoTime()));
         }
         repeat(timer, 1, new ConditionMonitor(stats)::logChanges);
     }
 
-    private static List<ConditionCheck> checks(LiveServerStats stats, RecentEvents events) {
+    private static List<ConditionCheck> checks(
+            LiveServerStats stats, RecentEvents events, Supplier<@Nullable String> lostWrites) {
         ServerConfig.Membership membership = stats.config().membership();
         return List.of(
                 new EnsembleCheck(
@@ -52,6 +60,7 @@ public final class ConditionMonitor {
                         stats::observers,
                         membership.oracle() != null),
                 new RejoiningCheck(() -> stats.status().rejoining()),
+                new LostWritesCheck(lostWrites),
                 new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees),
                 new DiskCheck(stats.diskCondition(), InstantSource.system()),
                 new CertificateCheck(

@@ -34,6 +34,7 @@ final class RejoiningCheck implements ConditionCheck {
             case DAMAGED -> Sentence.of("This server has damaged files, and is rejoining.");
             case SUPERSEDED ->
                 Sentence.of("This server has a history that the ensemble has abandoned, and is rejoining.");
+            case OUTDATED -> Sentence.of("This server was started on an older copy of its data, and is rejoining.");
             case NONE ->
                 now.servers().size() == 1
                         ? Sentence.of(

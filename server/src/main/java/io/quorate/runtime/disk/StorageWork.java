@@ -95,7 +95,10 @@ public final class StorageWork {
                         roster.formerMembers(),
                         roster.memoryLimits(),
                         roster.birthMillis(),
-                        roster.lastBackupMillis()));
+                        roster.lastBackupMillis(),
+                        roster.joinedMillis()),
+                directory.progress().read(),
+                directory.settings().forceSync());
     }
 
     private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {
@@ -106,6 +109,7 @@ public final class StorageWork {
             case NONE -> loaded.mayVote() ? Rejoin.NONE : Rejoin.EMPTY;
             case EMPTY -> Rejoin.EMPTY;
             case SUPERSEDED -> Rejoin.SUPERSEDED;
+            case OUTDATED -> Rejoin.OUTDATED;
         };
     }
 
@@ -157,8 +161,11 @@ public final class StorageWork {
                         roster.formerMembers(),
                         roster.memoryLimits(),
                         roster.birthMillis(),
-                        roster.lastBackupMillis()));
+                        roster.lastBackupMillis(),
+                        roster.joinedMillis()));
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
+            case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) ->
+                directory.lostWrites().keep(committed, snapshot);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);
@@ -181,6 +188,7 @@ public final class StorageWork {
             case NONE -> directory.saveRejoin(RejoinMarker.NONE);
             case EMPTY -> directory.saveRejoin(RejoinMarker.EMPTY);
             case SUPERSEDED -> directory.saveRejoin(RejoinMarker.SUPERSEDED);
+            case OUTDATED -> directory.saveRejoin(RejoinMarker.OUTDATED);
             case DAMAGED -> directory.setAside();
         }
     }

@@ -6,6 +6,7 @@ import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.audit.AuditLog;
@@ -39,6 +40,7 @@ public final class ReplicaLogger {
     private final RecentEvents recentEvents;
     private final Consumer<Effect.Restored> onRestored;
     private final Consumer<String> onHandOverRefused;
+    private final Consumer<Progress> onProgress;
     private final Function<List<ServerId>, RuntimeException> cannotRejoin;
     private @Nullable ServerState state;
 
@@ -51,7 +53,9 @@ public final class ReplicaLogger {
             RecentEvents recentEvents,
             Consumer<Effect.Restored> onRestored,
             Consumer<String> onHandOverRefused,
+            Consumer<Progress> onProgress,
             Function<List<ServerId>, RuntimeException> cannotRejoin) {
+        this.onProgress = onProgress;
         this.cannotRejoin = cannotRejoin;
         this.recentEvents = recentEvents;
         this.onRestored = onRestored;
@@ -135,6 +139,7 @@ public final class ReplicaLogger {
                 LOG.info("No handover of the leadership: {}", reason);
                 onHandOverRefused.accept(reason);
             }
+            case Effect.Progressed(Progress progress) -> onProgress.accept(progress);
             case Effect.CannotRejoin(var servers) -> throw cannotRejoin.apply(servers);
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);

@@ -47,6 +47,8 @@ public final class DataDirectory implements Closeable {
     private final StartTimes startTimes;
     private final PeerTxnLimitsFile peerTxnLimits;
     private final RejoinFiles rejoinFiles;
+    private final ProgressFile progress;
+    private final LostWrites lostWrites;
     private final HistoryEnd historyEnd;
     private final DirectoryLocks locks;
 
@@ -79,6 +81,8 @@ public final class DataDirectory implements Closeable {
         this.startTimes = new StartTimes(disk, snapshotDirectory);
         this.peerTxnLimits = new PeerTxnLimitsFile(disk, snapshotDirectory);
         this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
+        this.progress = new ProgressFile(disk, snapshotDirectory);
+        this.lostWrites = new LostWrites(disk, snapshotDirectory);
         this.historyEnd = new HistoryEnd(disk, snapshotDirectory, log::durable);
         this.locks = new DirectoryLocks(disk, settings.autocreateDirectories());
     }
@@ -150,13 +154,14 @@ public final class DataDirectory implements Closeable {
         }
         RecoveredState<T> loaded = recovery.load(initialized, historyEnd.read());
         if (checksCompleteness && !initialized && rejoinMarker() == RejoinMarker.NONE) {
+            epochs.checkAcceptedHasAllDigits();
             epochs.checkCurrentIsKnown(loaded.lastLogged());
             if (rejoinFiles.hasRoster()) {
                 epochs.checkCurrentHasAllDigits(loaded.lastLogged());
             }
         }
         epochs.load(loaded.lastLogged());
-        if (initialized && loaded.lastLogged().equals(Zxid.ZERO)) {
+        if (initialized && (loaded.lastLogged().equals(Zxid.ZERO) || rejoinMarker() == RejoinMarker.OUTDATED)) {
             rejoinFiles.saveMarker(RejoinMarker.NONE);
         }
         declaredNew = initialized && rejoinMarker() == RejoinMarker.NONE;
@@ -174,7 +179,7 @@ public final class DataDirectory implements Closeable {
         historyEnd.resume();
     }
 
-    /// Makes {@link #load} take a log that has lost its end, or a lost or cut `currentEpoch`, for damage. A member of
+    /// Makes {@link #load} take a log that has lost its end, or a lost or cut epoch file, for damage. A member of
     /// an ensemble would otherwise vote with less than it has acknowledged.
     public void checkCompleteness() {
         checksCompleteness = true;
@@ -279,6 +284,14 @@ public final class DataDirectory implements Closeable {
         rejoinFiles.saveRoster(roster);
     }
 
+    public ProgressFile progress() {
+        return progress;
+    }
+
+    public LostWrites lostWrites() {
+        return lostWrites;
+    }
+
     public TxnLog log() {
         return log;
     }
@@ -325,10 +338,10 @@ public final class DataDirectory implements Closeable {
         return new SnapshotExport(String.valueOf(path.getFileName()), disk.size(path), disk.read(path, 0));
     }
 
-    /// Replaces all snapshots and logs with a snapshot of `source`, durably. The files of a superseded history are
-    /// kept, as by {@link #replaceState}.
+    /// Replaces all snapshots and logs with a snapshot of `source`, durably. The files of a superseded history,
+    /// and those with {@link LostWrites}, are kept, as by {@link #replaceState}.
     public void installSnapshot(SnapshotSource source) {
-        install(source, rejoinMarker() == RejoinMarker.SUPERSEDED);
+        install(source, lostWrites.takeKeptBy(source.zxid()) || rejoinMarker() == RejoinMarker.SUPERSEDED);
     }
 
     /// Like {@link #installSnapshot}, but renames the old files instead of deleting them; see
@@ -476,7 +489,7 @@ public final class DataDirectory implements Closeable {
         return historyEnd;
     }
 
-    StorageSettings settings() {
+    public StorageSettings settings() {
         return settings;
     }
 }

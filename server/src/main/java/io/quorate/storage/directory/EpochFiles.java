@@ -25,14 +25,20 @@ public final class EpochFiles {
     public static final String ACCEPTED = "acceptedEpoch";
     public static final String CURRENT = "currentEpoch";
 
+    /// A second copy of `acceptedEpoch`. It exists only while that could lose digits and stay at or above
+    /// `currentEpoch`, so that the rest would look like a file of ZooKeeper's.
+    public static final String ACCEPTED_COPY = "acceptedEpochCopy";
+
     private final NumberFile acceptedFile;
     private final NumberFile currentFile;
+    private final ChecksummedFile acceptedCopy;
     private long accepted;
     private long current;
 
     EpochFiles(Disk disk, Path directory) {
         acceptedFile = new NumberFile(disk, directory, ACCEPTED);
         currentFile = new NumberFile(disk, directory, CURRENT);
+        acceptedCopy = new ChecksummedFile(disk, directory, ACCEPTED_COPY);
     }
 
     /// The highest epoch this server has promised.
@@ -61,6 +67,16 @@ public final class EpochFiles {
         if (newCurrent != current) {
             write(currentFile, newCurrent);
             current = newCurrent;
+        }
+        updateAcceptedCopy();
+    }
+
+    /// After `acceptedEpoch`, so that the copy is never the higher one.
+    private void updateAcceptedCopy() {
+        if (accepted / 10 >= Math.max(1, current)) {
+            acceptedCopy.write(accepted + "\n");
+        } else {
+            acceptedCopy.delete();
         }
     }
 
@@ -112,6 +128,7 @@ public final class EpochFiles {
         currentFile.deleteUnfinished();
         accepted = foundAccepted;
         current = foundCurrent;
+        updateAcceptedCopy();
     }
 
     /// Without `currentEpoch`, {@link #load} assumes the epoch of the last txn, as ZooKeeper does. If a later epoch was
@@ -145,6 +162,36 @@ public final class EpochFiles {
         }
     }
 
+    /// @throws StorageFailure if `acceptedEpoch` is cut short within its number
+    void checkAcceptedHasAllDigits() throws IOException {
+        long stored = acceptedFile.read().orElse(0);
+        if (isAcceptedCut(stored)) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    acceptedFile + " is cut short: it contains " + stored + " and no checksum, but this server has"
+                            + " accepted a higher epoch");
+        }
+    }
+
+    /// Call after `acceptedEpoch` was read. ZooKeeper never lowers the epoch, and if it has begun anew in this
+    /// directory, `currentEpoch` has no checksum either.
+    private boolean isAcceptedCut(long stored) throws IOException {
+        if (acceptedFile.hasChecksum() || stored == 0) {
+            return false;
+        }
+        try {
+            long adopted = currentFile.read().orElse(0);
+            if (stored < adopted) {
+                return true;
+            }
+            String copy = acceptedCopy.read();
+            return copy != null && currentFile.hasChecksum() && stored < Long.parseLong(copy.strip());
+        } catch (StorageFailure | NumberFormatException unreadable) {
+            // A damaged `currentEpoch` is reported by `load`, which also rewrites the copy.
+            return false;
+        }
+    }
+
     /// Whether an epoch from `min` to `max` consists of `digits` and at least one more digit.
     private static boolean beginsEpochIn(long digits, long min, long max) {
         for (long scale = 10; digits > 0 && min <= max && max / scale >= digits; scale *= 10) {
@@ -161,10 +208,11 @@ public final class EpochFiles {
         current = 0;
     }
 
-    /// Empty if `acceptedEpoch` is missing or damaged.
+    /// Empty if `acceptedEpoch` is missing, damaged or cut short.
     OptionalLong readableAccepted() throws IOException {
         try {
-            return acceptedFile.read();
+            OptionalLong stored = acceptedFile.read();
+            return isAcceptedCut(stored.orElse(0)) ? OptionalLong.empty() : stored;
         } catch (StorageFailure damaged) {
             return OptionalLong.empty();
         } catch (IOException failure) {

@@ -75,7 +75,12 @@ public final class RejoinFiles {
             marker = RejoinMarker.NONE;
             return OptionalInt.empty();
         }
-        marker = text.equals(textOf(RejoinMarker.SUPERSEDED)) ? RejoinMarker.SUPERSEDED : RejoinMarker.EMPTY;
+        marker = RejoinMarker.EMPTY;
+        for (RejoinMarker known : List.of(RejoinMarker.SUPERSEDED, RejoinMarker.OUTDATED)) {
+            if (text.equals(textOf(known))) {
+                marker = known;
+            }
+        }
         Matcher interrupted = SETTING_ASIDE.matcher(text);
         return interrupted.matches() ? OptionalInt.of(Integer.parseInt(interrupted.group(1))) : OptionalInt.empty();
     }

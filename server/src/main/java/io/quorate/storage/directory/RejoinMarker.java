@@ -7,5 +7,7 @@ public enum RejoinMarker {
     /// The history may lack txns that this server has acknowledged.
     EMPTY,
     /// A recovery has abandoned the history. A leader's snapshot does not delete its files.
-    SUPERSEDED
+    SUPERSEDED,
+    /// The directory is an older copy, and may lack txns that this server has acknowledged.
+    OUTDATED
 }

@@ -64,8 +64,10 @@ public final class SetAside {
     /// is a promise, whatever has happened to the history.
     void addHistory() throws IOException {
         Path accepted = data.snapshotDirectory().resolve(EpochFiles.ACCEPTED);
+        // Before `currentEpoch` is renamed, which may show that the number is cut short.
+        boolean keepsAccepted = data.epochs().readableAccepted().isPresent();
         for (Path file : historyFiles(data)) {
-            if (!file.equals(accepted) || data.epochs().readableAccepted().isEmpty()) {
+            if (!file.equals(accepted) || !keepsAccepted) {
                 add(file);
             }
         }

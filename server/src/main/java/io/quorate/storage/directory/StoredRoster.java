@@ -13,12 +13,14 @@ import java.util.TreeSet;
 /// @param memoryLimits in bytes
 /// @param birthMillis when the ensemble's history began; 0 if unknown
 /// @param lastBackupMillis when the latest backup was taken; 0 if none is known
+/// @param joinedMillis when this server last joined a leader after a start; 0 if unknown
 public record StoredRoster(
         long recoveredEpoch,
         Set<ServerId> formerMembers,
         Map<ServerId, Long> memoryLimits,
         long birthMillis,
-        long lastBackupMillis) {
+        long lastBackupMillis,
+        long joinedMillis) {
     public static final StoredRoster EMPTY = new StoredRoster(0, Set.of(), Map.of(), 0);
 
     public StoredRoster {
@@ -28,7 +30,7 @@ public record StoredRoster(
 
     public StoredRoster(
             long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
-        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
+        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0, 0);
     }
 
     String text() {
@@ -39,6 +41,9 @@ public record StoredRoster(
         if (lastBackupMillis > 0) {
             text.append("lastBackup " + lastBackupMillis + "\n");
         }
+        if (joinedMillis > 0) {
+            text.append("joined " + joinedMillis + "\n");
+        }
         return text.toString();
     }
 
@@ -47,6 +52,7 @@ public record StoredRoster(
         long recoveredEpoch = 0;
         long birthMillis = 0;
         long lastBackupMillis = 0;
+        long joinedMillis = 0;
         Set<ServerId> members = new TreeSet<>();
         Map<ServerId, Long> limits = new TreeMap<>();
         for (String line : text.lines().toList()) {
@@ -55,6 +61,7 @@ public record StoredRoster(
                 case "recoveredEpoch" -> recoveredEpoch = number(words, 1);
                 case "birth" -> birthMillis = number(words, 1);
                 case "lastBackup" -> lastBackupMillis = number(words, 1);
+                case "joined" -> joinedMillis = number(words, 1);
                 case "member" -> members.add(new ServerId(number(words, 1)));
                 case "memoryLimit" -> limits.put(new ServerId(number(words, 1)), number(words, 2));
                 default -> {
@@ -62,7 +69,7 @@ public record StoredRoster(
                 }
             }
         }
-        return new StoredRoster(recoveredEpoch, members, limits, birthMillis, lastBackupMillis);
+        return new StoredRoster(recoveredEpoch, members, limits, birthMillis, lastBackupMillis, joinedMillis);
     }
 
     private static long number(String[] words, int index) {

@@ -11,6 +11,7 @@ import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.HistoryEnd;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.PeerTxnLimitsFile;
+import io.quorate.storage.directory.ProgressFile;
 import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinFiles;
 import io.quorate.storage.directory.SetAside;
@@ -160,6 +161,8 @@ public final class Inspection {
                 || List.of(
                                 EpochFiles.ACCEPTED,
                                 EpochFiles.CURRENT,
+                                EpochFiles.ACCEPTED_COPY,
+                                ProgressFile.NAME,
                                 StartTimes.NAME,
                                 PeerTxnLimitsFile.NAME,
                                 RejoinFiles.ROSTER,

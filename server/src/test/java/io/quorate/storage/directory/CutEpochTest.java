@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A `currentEpoch` that is cut short within its number looks like a file that ZooKeeper has written.
+/// An epoch file that is cut short within its number looks like a file that ZooKeeper has written.
 class CutEpochTest {
     private static final Path DATA = Path.of("/data/version-2");
     private static final Path ACCEPTED = DATA.resolve(EpochFiles.ACCEPTED);
@@ -78,6 +78,38 @@ class CutEpochTest {
 
         assertThat(run(SAVE_ROSTER).rejoin()).isEqualTo(Rejoin.NONE);
         assertVotesWith(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26, 2, 1", "10, 1, 1", "26, 24, 1", "100201, 7, 2", "100201, 100, 5"})
+    void lostDigitsOfThePromiseAreDamageAndNoPromise(long accepted, long current, int digits) {
+        fill(accepted, current, current);
+        disk.put(ACCEPTED, Arrays.copyOf(disk.contentOf(ACCEPTED), digits));
+
+        Recovered found = run(new Effect.SaveRejoin(Rejoin.DAMAGED));
+
+        assertThat(found.rejoin()).isEqualTo(Rejoin.DAMAGED);
+        assertThat(found.acceptedEpoch()).isZero();
+        assertThat(run().acceptedEpoch()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26", "27", "300"})
+    void zooKeeperMayKeepOrRaiseThePromise(String accepted) {
+        fill(26, 2, 2);
+        disk.put(ACCEPTED, accepted.getBytes(US_ASCII));
+
+        assertVotesWith(2);
+    }
+
+    @Test
+    void theCopyOfThePromiseGoesWhenTheEpochIsAdopted() {
+        fill(26, 2, 2);
+        assertThat(disk.exists(DATA.resolve(EpochFiles.ACCEPTED_COPY))).isTrue();
+
+        run(new Effect.SaveEpochs(26, 26));
+
+        assertThat(disk.exists(DATA.resolve(EpochFiles.ACCEPTED_COPY))).isFalse();
     }
 
     private void fill(long accepted, long current, long lastEpoch) {

@@ -78,6 +78,8 @@ final class MemoryDisk implements ServerDisk {
                 rejoin = saved;
                 yield null;
             }
+            // No operator could read the files.
+            case Effect.KeepLostWrites ignored -> null;
             case Effect.SavePeerTxnLimits(var bytes) -> {
                 peerTxnLimits = bytes;
                 yield null;

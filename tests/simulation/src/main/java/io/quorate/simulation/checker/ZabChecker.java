@@ -100,7 +100,7 @@ public final class ZabChecker implements SimulationListener {
     @Override
     public void started(ServerView server, Recovered recovered) {
         server(server.id()).appliesAhead(server.isForeign());
-        server(server.id()).setLooksNew(server.looksNew());
+        server(server.id()).setLooksNew(server.looksNew() || server.isRolledBack());
         started(server.id(), recovered);
         TrackedServer tracked = server(server.id());
         Configurations found = server.configurations();
@@ -286,6 +286,7 @@ public final class ZabChecker implements SimulationListener {
                     Effect.SavePeerTxnLimits _,
                     Effect.SaveRoster _,
                     Effect.SaveRejoin _,
+                    Effect.KeepLostWrites _,
                     Effect.CloseConnection _,
                     Effect.EvaluateSaslToken _,
                     Effect.EndSaslExchange _,

@@ -174,6 +174,7 @@ public final class ModelDisk implements ForeignServer {
                     Effect.SaveConfigurations _,
                     Effect.SavePeerTxnLimits _,
                     Effect.SaveRoster _,
+                    Effect.KeepLostWrites _,
                     Effect.SaveRejoin _ -> {
                 // Handled elsewhere, or never used by the model.
             }

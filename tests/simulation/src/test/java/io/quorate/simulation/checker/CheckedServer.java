@@ -212,8 +212,11 @@ final class CheckedServer implements ServerView {
             return;
         }
         Event answer = switch (order) {
-            case Effect.SaveConfigurations _, Effect.SavePeerTxnLimits _, Effect.SaveRoster _, Effect.SaveRejoin _ ->
-                null;
+            case Effect.SaveConfigurations _,
+                    Effect.SavePeerTxnLimits _,
+                    Effect.SaveRoster _,
+                    Effect.SaveRejoin _,
+                    Effect.KeepLostWrites _ -> null;
             case Effect.Append(LoggedTxn txn) -> new Event.LogFlushed(txn.zxid());
             case Effect.SaveEpochs(long accepted, long current) -> new Event.EpochsSaved(accepted, current);
             case Effect.InstallSnapshot(Tree tree) -> new Event.SnapshotInstalled(tree.zxid());

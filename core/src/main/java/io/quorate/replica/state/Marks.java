@@ -1,0 +1,182 @@
+package io.quorate.replica.state;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.protocol.peer.Progress.EpochStart;
+import io.quorate.protocol.peer.Progress.Mark;
+import io.quorate.replica.Recovered;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// How far each server has come. The others' marks of this server show whether its files are an older copy. Its own
+/// mark shows whether a leader lacks committed txns. Marks contain only what is committed and durable, so neither a
+/// crash nor the truncation of uncommitted txns takes a server behind its mark.
+final class Marks {
+    /// A server that has missed more epochs notices lost writes only if the leader truncates them.
+    private static final int MAX_EPOCHS = 8;
+
+    private final ServerId self;
+    private final History history;
+    private final Membership membership;
+    private final Members members;
+    private final boolean syncsLog;
+    private final Map<ServerId, Mark> marks = new TreeMap<>();
+    /// The epochs in each member's last report.
+    private final Map<ServerId, List<EpochStart>> reportedEpochs = new TreeMap<>();
+
+    private List<EpochStart> epochs = List.of();
+
+    /// Marks of this server up to this one are no news: its files had come so far, or it has already acted on them.
+    private Mark accounted;
+
+    private boolean hasJoined;
+
+    /// Whether the own mark is of this process. One from disk may be older than the others' mark of this server.
+    private boolean isOwnCurrent;
+
+    Marks(ServerId self, Recovered recovered, History history, Membership membership, Members members) {
+        this.self = self;
+        this.history = history;
+        this.membership = membership;
+        this.members = members;
+        syncsLog = recovered.syncsLog();
+        // Otherwise the progress is left over from a history that is gone, or that an operator has shortened.
+        if (history.currentEpoch() > 0 && !recovered.declaredNew()) {
+            marks.putAll(recovered.progress().marks());
+            epochs = recovered.progress().epochs().stream()
+                    .filter(start -> start.epoch() <= history.currentEpoch())
+                    .toList();
+        }
+        // In a directory that was copied from another server, the roster has that server's time.
+        long joined = members.joinedMillis();
+        accounted = new Mark(
+                Zxid.max(history.lastLogged(), Zxid.startOf(history.currentEpoch())),
+                joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
+    }
+
+    private Mark own() {
+        return marks.getOrDefault(self, Mark.NONE);
+    }
+
+    Progress toSave() {
+        return new Progress(marks, epochs);
+    }
+
+    Progress toReport() {
+        Map<ServerId, Mark> reported = new TreeMap<>(marks);
+        if (!isOwnCurrent) {
+            reported.remove(self);
+        }
+        return new Progress(reported, epochs);
+    }
+
+    /// A mark replaces a higher one: its server has a leader's history, so the ensemble was restored as a whole. That
+    /// is also why marks are not passed on.
+    ///
+    /// @return whether the mark of `member` has changed
+    boolean onReport(ServerId member, Progress theirs) {
+        List<EpochStart> all = theirs.epochs();
+        reportedEpochs.put(member, all.subList(Math.max(0, all.size() - MAX_EPOCHS), all.size()));
+        marks.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        Mark mark = theirs.marks().get(member);
+        return mark != null && membership.configurations().isVoter(member) && !mark.equals(marks.put(member, mark));
+    }
+
+    /// Whether this server had come further than its files show. True only once for each mark.
+    boolean takeProofOfRollback(Mark known) {
+        long epoch = accounted.zxid().epoch();
+        // Epochs and the roster are synced also with `forceSync=no`.
+        boolean isBehind = (syncsLog
+                        ? known.zxid().isAfter(accounted.zxid())
+                        : known.zxid().epoch() > epoch)
+                || (known.zxid().epoch() == epoch
+                        && accounted.joinedMillis() != 0
+                        && known.joinedMillis() > accounted.joinedMillis());
+        if (isBehind) {
+            account(known);
+        }
+        return isBehind;
+    }
+
+    private void account(Mark mark) {
+        accounted = new Mark(
+                Zxid.max(accounted.zxid(), mark.zxid()), Math.max(accounted.joinedMillis(), mark.joinedMillis()));
+    }
+
+    /// This server is about to save an epoch, which makes the roster durable before any mark has the new time.
+    void onJoining(long wallMillis) {
+        if (!hasJoined) {
+            hasJoined = true;
+            members.setJoinedMillis(Math.max(wallMillis, accounted.joinedMillis() + 1));
+        }
+    }
+
+    /// This server has the history of `leader`, or has established an epoch itself.
+    void onSynchronized(ServerId leader, long wallMillis) {
+        if (leader.equals(self)) {
+            List<EpochStart> next = new ArrayList<>(epochs);
+            next.add(new EpochStart(history.currentEpoch(), history.lastLogged(), wallMillis));
+            epochs = List.copyOf(next.subList(Math.max(0, next.size() - MAX_EPOCHS), next.size()));
+        } else {
+            adoptEpochsOf(leader);
+        }
+    }
+
+    /// @return whether they have changed
+    boolean adoptEpochsOf(ServerId leader) {
+        List<EpochStart> theirs = reportedEpochs.getOrDefault(leader, List.of());
+        boolean changes = !theirs.isEmpty() && !theirs.equals(epochs);
+        epochs = changes ? theirs : epochs;
+        return changes;
+    }
+
+    /// Call in the broadcast phase, where all applied txns are committed.
+    ///
+    /// @return whether the own mark has changed
+    boolean advance() {
+        Zxid applied = history.tree().zxid();
+        Zxid reached = applied.epoch() < history.currentEpoch() ? Zxid.startOf(history.currentEpoch()) : applied;
+        if (isOwnCurrent && reached.equals(own().zxid())) {
+            return false;
+        }
+        isOwnCurrent = true;
+        marks.put(self, new Mark(reached, members.joinedMillis()));
+        account(own());
+        return true;
+    }
+
+    /// The history is replaced by one that does not continue it.
+    void forgetOwnHistory() {
+        marks.remove(self);
+        epochs = List.of();
+    }
+
+    /// The last txn of this history that is known to be committed; {@link Zxid#ZERO} if there is none.
+    Zxid committed() {
+        Zxid mark = own().zxid();
+        Zxid last = history.lastLogged();
+        if (mark.epoch() != history.currentEpoch() || (mark.isAfter(last) && !mark.isEpochStart())) {
+            return Zxid.ZERO;
+        }
+        Zxid committed = mark.isAfter(last) ? last : mark;
+        return committed.isEpochStart() ? Zxid.ZERO : committed;
+    }
+
+    /// Whether the history of `member` lacks {@link #committed}: a later epoch began without that txn, or the txn's
+    /// epoch was established a second time.
+    boolean isCommittedMissingOn(ServerId member) {
+        Zxid committed = committed();
+        for (EpochStart theirs : reportedEpochs.getOrDefault(member, List.of())) {
+            boolean skips = committed.isAfter(theirs.after()) && committed.epoch() < theirs.epoch();
+            boolean repeats = committed.epoch() == theirs.epoch()
+                    && epochs.stream().anyMatch(own -> own.epoch() == theirs.epoch() && !own.equals(theirs));
+            if (committed.isAfter(Zxid.ZERO) && (skips || repeats)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,184 @@
+package io.quorate.replica.state;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage.AckEpoch;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Settings;
+import io.quorate.zab.election.Election;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Saves and announces the {@link Marks}, and keeps the committed txns that an unnoticed rollback of other servers
+/// has removed from the ensemble's history. See `docs/decisions/healing.md`.
+public final class Rollbacks {
+    /// After a kill, the txns of this last span count as uncommitted.
+    private static final long SAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /// A copy that lacks only the txns of this last span may go unnoticed.
+    private static final long ANNOUNCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Marks marks;
+    private final History history;
+    private final Election election;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
+    private final Runnable updateReport;
+    private final boolean isEnabled;
+    private final long announceNanos;
+
+    /// The members that track progress. ZooKeeper would log each notification.
+    private final Set<ServerId> listeners = new TreeSet<>();
+
+    private boolean isBroadcasting;
+    private boolean isUnsaved;
+    private boolean isUnannounced;
+    private long saveAtNanos = Long.MIN_VALUE;
+    private long announceAtNanos = Long.MIN_VALUE;
+    private boolean hasRefusedTruncation;
+    private boolean hasRequestedSnapshot;
+
+    /// The member whose last notification had a new mark, and has not been answered yet.
+    private @Nullable ServerId unanswered;
+
+    Rollbacks(
+            Settings settings,
+            Marks marks,
+            History history,
+            Election election,
+            ReplicaClock clock,
+            Outbox outbox,
+            Runnable updateReport) {
+        this.marks = marks;
+        this.history = history;
+        this.election = election;
+        this.clock = clock;
+        this.outbox = outbox;
+        this.updateReport = updateReport;
+        isEnabled = settings.guards().healsFromPeers() && !settings.standalone();
+        // An announcement after a longer silence would withdraw this server's suspicion of its leader.
+        announceNanos = settings.failover().detectsSilence()
+                ? Math.min(ANNOUNCE_NANOS, settings.failover().heartbeatNanos())
+                : ANNOUNCE_NANOS;
+    }
+
+    boolean isEnabled() {
+        return isEnabled;
+    }
+
+    // ---- saving and announcing
+
+    /// Whether this server had its leader's history after the last step.
+    boolean isBroadcasting() {
+        return isBroadcasting;
+    }
+
+    void onReport(ServerId member, @Nullable Progress theirs) {
+        if (theirs == null) {
+            listeners.remove(member);
+        } else {
+            listeners.add(member);
+        }
+        if (marks.onReport(member, theirs == null ? Progress.NONE : theirs)) {
+            isUnsaved = true;
+            isUnannounced = true;
+            unanswered = member;
+        }
+        isUnsaved |= isBroadcasting && member.equals(election.leader()) && marks.adoptEpochsOf(member);
+    }
+
+    /// Call after each step. A server that reconnects is sent the last notification again, so that must have its
+    /// latest mark: this server also announces the marks that it has received.
+    ///
+    /// @param announce sends this server's notification to a member
+    public void afterStep(boolean broadcasts, Consumer<ServerId> announce) {
+        isBroadcasting = broadcasts;
+        if (!isEnabled) {
+            return;
+        }
+        long now = clock.nowNanos();
+        if (isBroadcasting && marks.advance()) {
+            isUnsaved = true;
+            isUnannounced = true;
+        }
+        if (isUnsaved && (now >= saveAtNanos || !isBroadcasting)) {
+            isUnsaved = false;
+            saveAtNanos = now + SAVE_NANOS;
+            outbox.emit(new Effect.Progressed(marks.toSave()));
+        }
+        if (isBroadcasting && isUnannounced && now >= announceAtNanos) {
+            isUnannounced = false;
+            announceAtNanos = now + announceNanos;
+            updateReport.run();
+            listeners.forEach(announce);
+        } else if (unanswered != null && election.isSearching()) {
+            announce.accept(unanswered);
+        }
+        unanswered = null;
+    }
+
+    /// When {@link #afterStep} is due.
+    public long wakeAtNanos() {
+        return isBroadcasting
+                ? Math.min(isUnsaved ? saveAtNanos : Long.MAX_VALUE, isUnannounced ? announceAtNanos : Long.MAX_VALUE)
+                : Long.MAX_VALUE;
+    }
+
+    void onSynchronized(ServerId leader) {
+        hasRefusedTruncation = false;
+        hasRequestedSnapshot = false;
+        if (isEnabled) {
+            marks.onSynchronized(leader, clock.wallMillis());
+        }
+    }
+
+    // ---- lost writes
+
+    /// The ACKEPOCH of a learner whose leader lacks committed txns; null for any other learner. It asks for a
+    /// snapshot, which replaces the files without changing them: each leader answers the start of a later epoch
+    /// with one. Unlike an empty ACKEPOCH, it counts for the leader's quorum.
+    public @Nullable AckEpoch snapshotRequest(OptionalLong currentEpoch) {
+        ServerId leader = election.leader();
+        hasRequestedSnapshot =
+                isEnabled && (hasRefusedTruncation || (leader != null && marks.isCommittedMissingOn(leader)));
+        return hasRequestedSnapshot
+                ? new AckEpoch(
+                        Zxid.startOf(history.acceptedEpoch() + 1),
+                        currentEpoch.isPresent() ? OptionalLong.of(0) : currentEpoch)
+                : null;
+    }
+
+    /// Whether a truncation after `end` would delete committed txns. If so, the learner must reconnect.
+    public boolean refusesTruncation(Zxid end) {
+        boolean refuses = lacksCommitted(end);
+        hasRefusedTruncation |= refuses;
+        return refuses;
+    }
+
+    /// Within an epoch, a follower may have applied a txn before its leader.
+    private boolean lacksCommitted(Zxid leadersEnd) {
+        Zxid committed = marks.committed();
+        return isEnabled && committed.isAfter(leadersEnd) && committed.epoch() < history.acceptedEpoch();
+    }
+
+    /// Call before a leader's snapshot is installed.
+    public void onSnapshot(Zxid zxid) {
+        Zxid committed = marks.committed();
+        if (committed.isAfter(Zxid.ZERO) && (hasRequestedSnapshot || lacksCommitted(zxid))) {
+            outbox.emit(new Effect.KeepLostWrites(committed, zxid));
+            forgetOwnHistory();
+        }
+    }
+
+    /// The history is abandoned, and its committed txns with it.
+    void forgetOwnHistory() {
+        marks.forgetOwnHistory();
+        hasRefusedTruncation = false;
+        isUnsaved = isEnabled;
+    }
+}

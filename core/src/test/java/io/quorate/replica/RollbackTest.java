@@ -1,0 +1,342 @@
+package io.quorate.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Progress;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Servers that are started on an older copy of their data. The highest id leads at first.
+final class RollbackTest {
+    private static final int LONG_ENOUGH_MILLIS = 25_000;
+    private static final int ANNOUNCED_MILLIS = 500;
+
+    private LockstepEnsemble ensemble = begun(3);
+
+    private static LockstepEnsemble begun(int size) {
+        LockstepEnsemble ensemble = new LockstepEnsemble(size);
+        ensemble.guards = new GuardSettings(true, 0);
+        ensemble.begin();
+        return ensemble;
+    }
+
+    private TestDisk disk(long server) {
+        return ensemble.server(server).disk;
+    }
+
+    private void write(long server, String path) {
+        TestClient client = ensemble.open(server);
+        client.create(path);
+        ensemble.pass(ANNOUNCED_MILLIS);
+        assertThat(client.acknowledged).containsExactly(path);
+    }
+
+    private void start(long... servers) {
+        for (long server : servers) {
+            ensemble.start(server);
+        }
+    }
+
+    private void assertAllHave(String path) {
+        ensemble.passUntil(ensemble::allServe);
+        ensemble.pass(ANNOUNCED_MILLIS);
+        for (long id : ensemble.servers.keySet()) {
+            assertThat(ensemble.tree(id).find(path)).as("%s on %s", path, id).isNotNull();
+            assertThat(ensemble.tree(id).digest()).isEqualTo(ensemble.tree(1).digest());
+            assertThat(ensemble.status(id).rejoining()).isEqualTo(Rejoining.NONE);
+        }
+    }
+
+    private void assertNothingKept() {
+        ensemble.servers.keySet().forEach(id -> assertThat(disk(id).kept).isEmpty());
+    }
+
+    private void assertKeptBy(long server, String path) {
+        assertThat(disk(server).kept).singleElement().matches(tree -> tree.find(path) != null);
+        assertThat(ensemble.tree(server).find(path)).isNull();
+    }
+
+    /// Only servers 2 and 3 get `/kept`. Then server 2 goes back, and meets server 1.
+    private void loseAWriteOnServer2(Runnable restore) {
+        ensemble.kill(1);
+        write(3, "/kept");
+        ensemble.kill(2, 3);
+        restore.run();
+        start(1, 2);
+    }
+
+    private void assertWaitsForServer3() {
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+        assertThat(ensemble.leader()).isNull();
+        assertThat(ensemble.status(2).rejoining().reason()).isEqualTo(Rejoin.OUTDATED);
+
+        start(3);
+        assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(2000);
+        assertAllHave("/kept");
+        assertNothingKept();
+    }
+
+    // ---- noticed
+
+    @Test
+    void aCopyThatLacksTxnsElectsNoLeader() {
+        Runnable restore = disk(2).copy();
+        write(3, "/seen");
+        loseAWriteOnServer2(restore);
+
+        assertWaitsForServer3();
+    }
+
+    @Test
+    void aCopyFromBeforeARestartElectsNoLeader() {
+        ensemble.kill(2);
+        Runnable restore = disk(2).copy();
+        start(2);
+        ensemble.passUntilServing(2);
+        ensemble.pass(ANNOUNCED_MILLIS);
+        loseAWriteOnServer2(restore);
+
+        assertWaitsForServer3();
+    }
+
+    @Test
+    void aServerThatIsCutOffFromTheLeaderStillLearnsHowFarTheOtherHasCome() {
+        ensemble.partition(1, 3);
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+        Runnable restore = disk(2).copy();
+        write(3, "/kept");
+        ensemble.kill(2, 3);
+        restore.run();
+        ensemble.heal();
+        start(2);
+
+        assertWaitsForServer3();
+    }
+
+    @Test
+    void theWaitDoesNotDelayALeaderThatReturnsAtOnce() {
+        ensemble.kill(2);
+        Runnable restore = disk(2).copy();
+        start(2);
+        ensemble.passUntilServing(2);
+        ensemble.pass(ANNOUNCED_MILLIS);
+        loseAWriteOnServer2(restore);
+        ensemble.pass(300);
+
+        start(3);
+
+        assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(2000);
+    }
+
+    @Test
+    void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
+        ensemble = begun(5);
+        Runnable restore = disk(2).copy();
+        write(5, "/seen");
+        ensemble.kill(1, 2);
+        restore.run();
+        start(2);
+
+        assertThat(ensemble.passUntilServing(2)).isBetween(40_000, 41_000);
+    }
+
+    // ---- not noticed in time
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theServerWithTheLostWritesKeepsThem(boolean hasEarlierTxns) {
+        if (hasEarlierTxns) {
+            write(3, "/earlier");
+        }
+        loseAWriteOnServer2(disk(2).copy());
+        ensemble.passUntilServing(1, 2);
+
+        start(3);
+
+        assertAllHave("/zookeeper");
+        assertKeptBy(3, "/kept");
+        ensemble.kill(3);
+        start(3);
+        assertAllHave("/zookeeper");
+        assertThat(disk(3).kept).hasSize(1);
+    }
+
+    @Test
+    void lostWritesAreKeptAlsoIfTheQuorumNeedsTheirServer() {
+        write(3, "/earlier");
+        loseAWriteOnServer2(disk(2).copy());
+        ensemble.passUntilServing(1, 2);
+        write(1, "/later");
+        ensemble.kill(1);
+
+        start(3);
+
+        assertThat(ensemble.passUntilServing(2, 3)).isLessThan(2000);
+        assertKeptBy(3, "/kept");
+    }
+
+    @Test
+    void lostWritesAreKeptIfTheirZxidsHaveBeenUsedAgain() {
+        write(3, "/earlier");
+        Runnable restore = disk(2).copy();
+        ensemble.kill(1, 2, 3);
+        start(2, 3);
+        ensemble.passUntilServing(2, 3);
+        write(3, "/kept");
+        ensemble.kill(2, 3);
+        restore.run();
+        // The epoch gets a second leader.
+        ensemble.leaders.clear();
+        start(1, 2);
+        ensemble.passUntilServing(1, 2);
+        write(1, "/later");
+        write(1, "/last");
+        assertThat(ensemble.status(1).epoch()).isEqualTo(disk(3).last().epoch());
+
+        start(3);
+
+        assertAllHave("/later");
+        assertKeptBy(3, "/kept");
+    }
+
+    /// Without healing, servers report no more than ZooKeeper does.
+    @Test
+    void aTruncationShowsTheLossUnderALeaderThatReportsNothing() {
+        write(3, "/earlier");
+        ensemble.guards = GuardSettings.OFF;
+        loseAWriteOnServer2(disk(2).copy());
+        ensemble.passUntilServing(1, 2);
+        write(1, "/later");
+
+        ensemble.guards = new GuardSettings(true, 0);
+        start(3);
+
+        assertAllHave("/later");
+        assertKeptBy(3, "/kept");
+    }
+
+    // ---- no rollback, or an intended one
+
+    @Test
+    void anUncommittedTxnIsTruncatedAsUsual() {
+        write(3, "/earlier");
+        TestClient client = ensemble.open(3);
+        ensemble.partition(3, 1, 2);
+        client.create("/uncommitted");
+        ensemble.pass(100);
+        ensemble.kill(3);
+        ensemble.heal();
+        ensemble.passUntilServing(1, 2);
+        write(1, "/later");
+
+        start(3);
+
+        assertAllHave("/later");
+        assertThat(ensemble.lastSynchronization(3)).startsWith("trunc");
+        assertNothingKept();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"123", "132", "213", "231", "312", "321"})
+    void anEnsembleThatIsRestoredFromCopiesOfDifferentMomentsGoesOnFromTheNewest(String copyOrder) {
+        List<Runnable> restores = new ArrayList<>();
+        for (int i = 0; i < copyOrder.length(); i++) {
+            write(3, "/before" + i);
+            restores.add(disk(copyOrder.charAt(i) - '0').copy());
+        }
+        write(3, "/undone");
+        ensemble.kill(1, 2, 3);
+        restores.forEach(Runnable::run);
+
+        for (long id = 1; id <= 3; id++) {
+            start(id);
+            ensemble.pass(1000);
+        }
+
+        assertAllHave("/before2");
+        assertThat(ensemble.tree(1).find("/undone")).isNull();
+        assertNothingKept();
+    }
+
+    @Test
+    void anEnsembleMayStartOnCopiesOfOneServersDirectory() {
+        ensemble.kill(2);
+        start(2);
+        ensemble.passUntilServing(2);
+        write(3, "/before");
+        ensemble.kill(1, 2, 3);
+        disk(2).roster = disk(1).roster;
+        disk(2).progress = disk(1).progress;
+
+        start(1, 2);
+
+        ensemble.passUntilServing(1, 2);
+    }
+
+    @Test
+    void twoCopiesOfOneMomentNeedNoThird() {
+        write(3, "/before");
+        List<Runnable> restores = List.of(disk(1).copy(), disk(2).copy());
+        write(3, "/undone");
+        ensemble.kill(1, 2, 3);
+        restores.forEach(Runnable::run);
+
+        start(1, 2);
+
+        ensemble.passUntilServing(1, 2);
+    }
+
+    @Test
+    void aCopyThatTheOperatorDeclaresIntendedVotes() {
+        Runnable restore = disk(2).copy();
+        write(3, "/seen");
+        disk(2).declaredNew = true;
+        loseAWriteOnServer2(restore);
+
+        ensemble.passUntilServing(1, 2);
+    }
+
+    @Test
+    void serversThatDoNotSyncTheirLogsGoOnAfterAPowerFailure() {
+        write(3, "/synced");
+        Zxid synced = disk(1).last();
+        write(3, "/unsynced");
+        ensemble.kill(1, 2, 3);
+        for (long id = 1; id <= 2; id++) {
+            disk(id).syncsLog = false;
+            disk(id).loseTxnsAfter(synced);
+        }
+
+        start(1, 2);
+
+        ensemble.passUntilServing(1, 2);
+    }
+
+    @Test
+    void aServerThatHasLostItsProgressAndRosterVotes() {
+        write(3, "/kept");
+        ensemble.kill(1, 2, 3);
+        disk(2).progress = Progress.NONE;
+        disk(2).roster = Roster.EMPTY;
+
+        start(1, 2);
+
+        ensemble.passUntilServing(1, 2);
+    }
+
+    @Test
+    void anIdleEnsembleAnnouncesNothing() {
+        write(3, "/last");
+        List<Effect> effects = new ArrayList<>();
+        ensemble.onEffect = (_, effect) -> effects.add(effect);
+
+        ensemble.pass(5000);
+
+        assertThat(effects)
+                .noneMatch(effect -> effect instanceof Effect.SendNotification || effect instanceof Effect.Progressed);
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.storage.directory;
+
+import io.quorate.model.Zxid;
+import io.quorate.storage.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The note `replaced-Z-lostWrites`, which says that the files `replaced-Z-*` hold committed txns that the ensemble has
+/// lost. The operator removes it with these files.
+public final class LostWrites {
+    private static final Logger LOG = LoggerFactory.getLogger(LostWrites.class);
+
+    private static final String NOTE = "lostWrites";
+
+    private final Disk disk;
+    private final Path directory;
+    private volatile @Nullable String keptFiles;
+
+    /// The snapshot whose installation must keep the old files. For the storage thread only.
+    private @Nullable Zxid keptBy;
+
+    LostWrites(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+    }
+
+    /// Writes the note durably, and makes the installation of the snapshot at `snapshot` keep the old files.
+    public synchronized void keep(Zxid committed, Zxid snapshot) {
+        String prefix = "replaced-" + Long.toHexString(snapshot.value()) + "-";
+        new ChecksummedFile(disk, directory, prefix + NOTE).write("committed " + committed + "\n");
+        keptBy = snapshot;
+        keptFiles = directory.resolve(prefix) + "*";
+        LOG.error(
+                "The ensemble has lost committed writes: the leader's history lacks this server's txn {}. Another server"
+                        + " has probably voted with an older copy of its data. This server keeps its files as {}, and"
+                        + " takes the leader's history",
+                committed,
+                keptFiles);
+    }
+
+    boolean takeKeptBy(Zxid snapshot) {
+        boolean keeps = snapshot.equals(keptBy);
+        keptBy = null;
+        return keeps;
+    }
+
+    /// Looks for a note again. Any thread may call it.
+    public synchronized void refresh() throws IOException {
+        keptFiles = disk.list(directory).stream()
+                .filter(name -> SnapshotInstallation.isReplaced(name) && name.endsWith("-" + NOTE))
+                .findFirst()
+                .map(name -> directory.resolve(name.substring(0, name.length() - NOTE.length())) + "*")
+                .orElse(null);
+    }
+
+    /// A pattern for the files with lost writes; null if there are none. Does not block.
+    public @Nullable String keptFiles() {
+        return keptFiles;
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.storage.directory;
+
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.storage.Disk;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.zip.CRC32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The file `progress`: a {@link Progress} with its length, and then its checksum. Any earlier content is true as well,
+/// so the file is overwritten in place and never synced. Whatever cannot be read counts as no progress.
+public final class ProgressFile {
+    private static final Logger LOG = LoggerFactory.getLogger(ProgressFile.class);
+
+    public static final String NAME = "progress";
+
+    private static final int MAX_BYTES = 1 << 16;
+
+    private final Disk disk;
+    private final Path path;
+
+    ProgressFile(Disk disk, Path directory) {
+        this.disk = disk;
+        path = directory.resolve(NAME);
+    }
+
+    public Progress read() {
+        try {
+            if (!disk.exists(path)) {
+                return Progress.NONE;
+            }
+            try (InputStream file = disk.read(path, 0)) {
+                JuteReader in = new JuteReader(file.readNBytes(MAX_BYTES));
+                byte[] body = in.readBuffer();
+                if (body != null && in.readLong() == checksumOf(body)) {
+                    return Progress.read(new JuteReader(body));
+                }
+            }
+        } catch (IOException | MalformedException unreadable) {
+            LOG.debug("Cannot read {}", path, unreadable);
+        }
+        LOG.info("{} is ignored: it is incomplete, as after a power failure, or damaged", path);
+        return Progress.NONE;
+    }
+
+    /// For one thread at a time.
+    public void write(Progress progress) throws IOException {
+        byte[] content = contentOf(progress);
+        try (Disk.Output output = disk.exists(path) ? disk.open(path, 0) : disk.create(path)) {
+            output.write(content, 0, content.length);
+        }
+    }
+
+    public static byte[] contentOf(Progress progress) {
+        JuteWriter inner = new JuteWriter();
+        progress.write(inner);
+        byte[] body = inner.toByteArray();
+        JuteWriter out = new JuteWriter();
+        out.writeBuffer(body);
+        out.writeLong(checksumOf(body));
+        return out.toByteArray();
+    }
+
+    private static long checksumOf(byte[] body) {
+        CRC32 checksum = new CRC32();
+        checksum.update(body);
+        return checksum.getValue();
+    }
+
+    @Override
+    public String toString() {
+        return path.toString();
+    }
+}

@@ -1,0 +1,115 @@
+package io.quorate.storage.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.StorageWork;
+import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.tree.Tree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// The files with which a server notices an older copy, and keeps lost writes.
+final class OlderCopyFilesTest {
+    private static final Path DATA = Path.of("/data");
+    private static final Path FILES = DATA.resolve("version-2");
+    private static final Progress PROGRESS = new Progress(
+            Map.of(new ServerId(2), new Progress.Mark(Zxid.of(3, 4), 5)),
+            List.of(new Progress.EpochStart(3, Zxid.of(1, 9), 6)));
+
+    private final FaultyDisk disk = new FaultyDisk();
+
+    @Test
+    void aShorterProgressOverwritesALongerOne() throws IOException {
+        Progress shorter = new Progress(PROGRESS.marks(), List.of());
+        try (DataDirectory directory = open()) {
+            directory.progress().write(PROGRESS);
+            assertThat(directory.progress().read()).isEqualTo(PROGRESS);
+            directory.progress().write(shorter);
+        }
+
+        assertThat(run().progress()).isEqualTo(shorter);
+    }
+
+    @Test
+    void aTornOrDamagedProgressIsNone() {
+        byte[] whole = ProgressFile.contentOf(PROGRESS);
+        for (int at = 0; at < whole.length; at++) {
+            byte[] flipped = whole.clone();
+            flipped[at] ^= (byte) 0x81;
+            for (byte[] content : List.of(flipped, Arrays.copyOf(whole, at))) {
+                disk.put(FILES.resolve(ProgressFile.NAME), content);
+                assertThat(new ProgressFile(disk, FILES).read()).isEqualTo(Progress.NONE);
+            }
+        }
+    }
+
+    @Test
+    void theRosterKeepsTheTimeOfJoining() {
+        Roster roster = new Roster(0, Set.of(), Map.of(), 1, 2, 3);
+        run(new Effect.SaveRoster(roster));
+
+        assertThat(run().roster()).isEqualTo(roster);
+    }
+
+    @Test
+    void anOlderCopyStaysOneUntilTheOperatorDeclaresItIntended() {
+        run(new Effect.SaveEpochs(1, 1), new Effect.Append(Txns.at(1, 1)), new Effect.SaveRejoin(Rejoin.OUTDATED));
+        assertThat(run().rejoin()).isEqualTo(Rejoin.OUTDATED);
+
+        disk.put(DATA.resolve("initialize"), new byte[0]);
+
+        Recovered found = run();
+        assertThat(found.rejoin()).isEqualTo(Rejoin.NONE);
+        assertThat(found.declaredNew()).isTrue();
+    }
+
+    @Test
+    void onlyTheInstallationAfterTheNoteKeepsTheOldFiles() throws IOException {
+        run(
+                new Effect.SaveEpochs(2, 1),
+                new Effect.Append(Txns.at(1, 1)),
+                new Effect.KeepLostWrites(Zxid.of(1, 1), Zxid.of(2, 5)),
+                new Effect.InstallSnapshot(Tree.initial().withZxid(Zxid.of(2, 5))),
+                new Effect.InstallSnapshot(Tree.initial().withZxid(Zxid.of(2, 9))));
+
+        assertThat(disk.list(FILES))
+                .filteredOn(SnapshotInstallation::isReplaced)
+                .containsExactlyInAnyOrder(
+                        "replaced-200000005-lostWrites",
+                        "replaced-200000005-log.100000001",
+                        "replaced-200000005-snapshot.0");
+        try (DataDirectory directory = open()) {
+            LostWrites lost = directory.lostWrites();
+            lost.refresh();
+            assertThat(lost.keptFiles()).isEqualTo("/data/version-2/replaced-200000005-*");
+            disk.delete(FILES.resolve("replaced-200000005-lostWrites"));
+            lost.refresh();
+            assertThat(lost.keptFiles()).isNull();
+        }
+    }
+
+    private DataDirectory open() {
+        return DataDirectory.open(disk, DATA, DATA, MemoryDirectory.settings(true, false));
+    }
+
+    /// Starts a server that may heal, executes the commands, and stops it.
+    private Recovered run(Effect.StorageCommand... commands) {
+        try (DataDirectory directory = open()) {
+            Recovered found = StorageWork.recover(directory, true);
+            new StorageWork(directory, null, directory::writeSnapshot, _ -> {}).execute(List.of(commands));
+            return found;
+        }
+    }
+}

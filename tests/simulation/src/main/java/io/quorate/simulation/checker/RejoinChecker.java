@@ -89,7 +89,7 @@ public final class RejoinChecker implements SimulationListener {
                     recovered.tree().zxid());
         }
         rejoining.remove(id);
-        if (hasWritten) {
+        if (hasWritten && !server.isRolledBack()) {
             losses.remove(id);
         }
     }
@@ -112,6 +112,15 @@ public final class RejoinChecker implements SimulationListener {
 
     @Override
     public void stepped(ServerView view, Event event, List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.KeepLostWrites) {
+                throw new InvariantViolation(ID, "server %s emits %s, but no committed txn is lost", view.id(), effect);
+            } else if (effect instanceof Effect.SaveRejoin(Rejoin reason)
+                    && reason != Rejoin.NONE
+                    && everDamaged.isEmpty()) {
+                begin(view.id(), reason);
+            }
+        }
         if (view.isForeign() || everDamaged.isEmpty()) {
             return;
         }
@@ -202,7 +211,10 @@ public final class RejoinChecker implements SimulationListener {
             checkSetAside(server, event);
         } else if (!rejoining.contains(server.id())) {
             begin(server.id(), reason);
-            counters.count("rejoin: recognized as a former member");
+            counters.count(
+                    reason == Rejoin.OUTDATED
+                            ? "rejoin: recognized as an older copy"
+                            : "rejoin: recognized as a former member");
         }
     }
 

@@ -70,7 +70,7 @@ final class TrackedServer {
         looksNew = does;
     }
 
-    /// Whether the server cannot know by itself that its disk was wiped.
+    /// Whether the server cannot know by itself that its disk was wiped, or is an older copy.
     boolean looksNew() {
         return looksNew;
     }

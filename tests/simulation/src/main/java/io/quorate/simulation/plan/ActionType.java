@@ -44,6 +44,10 @@ public enum ActionType {
     WIPE("wipe", "server"),
     /// Like `wipe`, but without `db.autocreate=false`.
     EMPTY("empty", "server"),
+    /// Takes a snapshot of the server's data volumes.
+    COPY("copy", "server"),
+    /// Restores the last `copy` on a stopped server, if the other servers can know that it is old.
+    ROLL_BACK("roll-back", "server"),
     /// `kind` is the number of a {@link io.quorate.simulation.world.Damage}. A running server gets a flipped bit.
     DAMAGE("damage", "server kind"),
     /// Like `damage`, even if the intact disks are no quorum then.

@@ -63,7 +63,11 @@ final class Disasters {
             builder.operate(time - builder.random().nextLong(START_MILLIS / 2));
         }
         builder.add(time, ActionType.POWER_ALL);
-        loseData(builder, time, servers.getFirst());
+        if (builder.random().nextBoolean()) {
+            goBack(builder, at, time, servers.getFirst());
+        } else {
+            loseData(builder, time, servers.getFirst());
+        }
         for (int server : servers) {
             builder.add(time + 2 + builder.millis(1), ActionType.START, server);
         }
@@ -128,6 +132,10 @@ final class Disasters {
 
     private static void loseData(PlanBuilder builder, long at, int server) {
         builder.add(at, builder.killOrPower(), server);
+        if (builder.random().nextInt(5) == 0) {
+            goBack(builder, at, at, server);
+            return;
+        }
         if (builder.random().nextInt(3) == 0) {
             builder.add(at + 1, ActionType.EMPTY, server);
             return;
@@ -135,6 +143,19 @@ final class Disasters {
         for (int i = builder.random().nextInt(3); i >= 0; i--) {
             builder.add(at + 1, ActionType.DAMAGE, server, builder.random().nextInt(Damage.COUNT));
         }
+    }
+
+    /// Restores a stopped server at `at` from a copy that was taken before `copiedBy`.
+    private static void goBack(PlanBuilder builder, long copiedBy, long at, int server) {
+        long copiedAt = Math.max(0, copiedBy - START_MILLIS - builder.millis(8));
+        builder.add(copiedAt, ActionType.COPY, server);
+        if (builder.random().nextBoolean()) {
+            builder.operate(copiedAt + 1);
+        } else {
+            builder.add(copiedAt, ActionType.KILL, server);
+            builder.add(copiedAt + 1, ActionType.START, server);
+        }
+        builder.add(at + 1, ActionType.ROLL_BACK, server);
     }
 
     /// Starts a server, which may then crash or be cut off at any step of rejoining, also repeatedly.

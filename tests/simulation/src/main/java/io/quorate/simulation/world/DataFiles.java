@@ -80,6 +80,10 @@ final class DataFiles {
         disk.put(file, contents.getOrDefault(file, new byte[0]));
     }
 
+    void restoreAll(FaultyDisk disk) {
+        contents.forEach(disk::put);
+    }
+
     /// The files as a power failure may leave them, without those that it would bring back after a purge.
     static DataFiles durableOn(FaultyDisk disk, RandomGenerator random) {
         FaultyDisk copy = disk.copy();

@@ -1,13 +1,18 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.storage.memory.BitFlip;
+import io.quorate.storage.memory.FaultyDisk;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// an ensemble promises. A fault beyond them is ignored.
 public final class DataLoss {
     private final World world;
+    private final Map<ServerId, FaultyDisk> copies = new TreeMap<>();
 
     DataLoss(World world) {
         this.world = world;
@@ -46,7 +52,7 @@ public final class DataLoss {
 
     /// Like {@link #damage(int, Damage)}, even if the intact disks are no quorum then.
     public void damageAny(int server, Damage kind) {
-        if (isOnlyHealingServers() && world.recoveredEpoch() == 0) {
+        if (isOnlyHealingServers() && world.recoveredEpoch() == 0 && !hasRolledBackServer()) {
             damage(machine(server), kind);
         }
     }
@@ -114,12 +120,12 @@ public final class DataLoss {
                 || !world.operatorView().newest().isQuorum(ids(other -> other != machine && hasLogged(other, before)));
     }
 
-    /// An epoch file that has lost digits has no checksum. For `currentEpoch`, a server that may heal must notice that
+    /// An epoch file that has lost digits has no checksum. A server that may heal must notice that
     /// from its other files, if they are intact.
     private static boolean looksLikeZooKeepersEpoch(Machine machine, Recovered before, Recovered after) {
         boolean mustNotice = machine.diskState().isIntact() && machine.mayHeal(machine.storedConfigurations());
-        return after.acceptedEpoch() < before.acceptedEpoch()
-                || (after.currentEpoch() < before.currentEpoch() && !mustNotice);
+        return !mustNotice
+                && (after.acceptedEpoch() < before.acceptedEpoch() || after.currentEpoch() < before.currentEpoch());
     }
 
     private static boolean hasLogged(Machine machine, Recovered history) {
@@ -149,6 +155,55 @@ public final class DataLoss {
         } else {
             wipe(server);
         }
+    }
+
+    /// Copies an intact disk as a power failure would leave it.
+    public void copy(int server) {
+        Machine machine = machine(server);
+        if (machine.diskState().isIntact() && !machine.diskState().wasEverDamaged()) {
+            FaultyDisk copy = machine.disk().copy();
+            copy.crash(machine.random(), FaultyDisk.Unsynced.EITHER);
+            copies.put(machine.id(), copy);
+        }
+    }
+
+    /// Restores the last copy on a stopped server, if each quorum with it has a server that knows a later state.
+    public void rollBack(int server) {
+        Machine machine = machine(server);
+        FaultyDisk copy = copies.get(machine.id());
+        if (copy == null
+                || !machine.isDown()
+                || !isOnlyHealingServers()
+                || world.setting().membership().reconfigurable()
+                || world.recoveredEpoch() > 0
+                || !world.machines().stream().allMatch(any -> any.diskState().isIntact())
+                || !isTolerated(machine)) {
+            return;
+        }
+        Recovered old = machine.reloadFrom(copy.copy());
+        boolean isNoticed =
+                !world.config().isQuorum(ids(other -> other == machine || !knowsLater(other, machine, old)));
+        if (isNoticed && old.mayVote() && old.currentEpoch() > 0) {
+            machine.rollBack(copy);
+        } else {
+            world.count("rollback beyond the guarantees skipped");
+        }
+    }
+
+    private static boolean knowsLater(Machine witness, Machine machine, Recovered old) {
+        Recovered found = witness.tryReload();
+        if (found == null || found.currentEpoch() == 0) {
+            return false;
+        }
+        Progress.Mark known = found.progress().markOf(machine.id());
+        long joinedMillis = old.roster().joinedMillis();
+        return known.zxid().isAfter(Zxid.max(old.tree().zxid(), Zxid.startOf(old.currentEpoch())))
+                || (known.zxid().epoch() == old.currentEpoch() && known.joinedMillis() > joinedMillis);
+    }
+
+    /// Another loss could take the only server that knows of it.
+    private boolean hasRolledBackServer() {
+        return world.machines().stream().anyMatch(Machine::isRolledBack);
     }
 
     /// Replaces the disk if the server has refused to start from it, and cannot be expected to heal.
@@ -193,6 +248,9 @@ public final class DataLoss {
 
     /// Whether the ensemble must stay available, and lose nothing, if `victim` loses its data.
     private boolean isTolerated(Machine victim) {
+        if (hasRolledBackServer()) {
+            return false;
+        }
         if (world.recoveredEpoch() > 0 && !wouldBeRecognized(victim::equals)) {
             // A server that does not know whether it has taken part in the recovered history votes for it.
             return false;
@@ -258,7 +316,7 @@ public final class DataLoss {
             return !machine.isUp() || machine.status().rejoining().reason() == Rejoin.NONE;
         }
         Recovered found = machine.tryReload();
-        return found != null && found.mayVote() && !machine.looksNew();
+        return found != null && found.mayVote() && !machine.looksNew() && !machine.isRolledBack();
     }
 
     /// Whether `servers` are a quorum of the newest configuration, and of any that is proposed.

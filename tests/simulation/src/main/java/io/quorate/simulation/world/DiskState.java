@@ -12,6 +12,7 @@ final class DiskState {
 
     private boolean damaged;
     private boolean wiped;
+    private boolean rolledBack;
 
     /// Whether the server starts on its wiped disk as a new server does, without `db.autocreate=false`.
     private boolean startsAsNew;
@@ -45,9 +46,18 @@ final class DiskState {
         unusable = null;
     }
 
+    void onRolledBack() {
+        rolledBack = true;
+    }
+
+    boolean isRolledBack() {
+        return rolledBack;
+    }
+
     /// @param isSurvivor whether the recovery began with this disk
     void onRecovery(boolean isSurvivor) {
         superseded = !isSurvivor;
+        rolledBack = false;
         if (isSurvivor) {
             hasHiddenDamage = false;
             damaged = false;
@@ -92,12 +102,13 @@ final class DiskState {
         unusable = null;
         damaged = false;
         superseded = false;
+        rolledBack = false;
         wiped &= !hasTxns;
     }
 
     /// Whether the server has to catch up with a leader before its disk holds a history again.
     boolean isBehind() {
-        return damaged || wiped || superseded;
+        return damaged || wiped || superseded || rolledBack;
     }
 
     boolean isIntact() {

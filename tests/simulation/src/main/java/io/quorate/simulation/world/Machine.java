@@ -142,7 +142,10 @@ public final class Machine implements ServerView {
         if (foreign != null) {
             return foreign.recovered();
         }
-        FaultyDisk copy = disk.copy();
+        return reloadFrom(disk.copy());
+    }
+
+    Recovered reloadFrom(FaultyDisk copy) {
         DataDirectory directory =
                 DataDirectory.open(copy, DATA, LOGS, ServerProcess.storage(world.setting(), diskState.mayBeNew()));
         return recover(directory, configurationsOn(copy));
@@ -426,6 +429,20 @@ public final class Machine implements ServerView {
         diskState.onWiped(asNew);
         world.count(asNew ? "disk wiped, unannounced" : "disk wiped");
         world.listeners().damaged(this, "its disk was replaced by an empty one");
+    }
+
+    /// Replaces the data with that of an older copy. The process must not be running.
+    void rollBack(FaultyDisk copy) {
+        disk.wipe();
+        new DataFiles(copy).restoreAll(disk);
+        diskState.onRolledBack();
+        world.count("disk rolled back");
+        world.listeners().damaged(this, "its disk was replaced by an older copy");
+    }
+
+    @Override
+    public boolean isRolledBack() {
+        return diskState.isRolledBack();
     }
 
     DiskState diskState() {

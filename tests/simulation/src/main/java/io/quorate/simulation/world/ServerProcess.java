@@ -23,6 +23,7 @@ import io.quorate.replica.SyncLimits;
 import io.quorate.replica.roles.Replica;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.ProgressFile;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
@@ -429,6 +430,11 @@ final class ServerProcess {
                 machine.diskState().onWaitEnded();
                 machine.kill("it cannot rejoin");
             }
+            case Effect.Progressed(var progress) ->
+                machine.disk()
+                        .put(
+                                Machine.DATA.resolve("version-2").resolve(ProgressFile.NAME),
+                                ProgressFile.contentOf(progress));
             case Effect.Report _ -> {
                 // Only for the log.
             }

@@ -33,6 +33,11 @@ public interface ServerView {
         return false;
     }
 
+    /// Whether the disk is an older copy, which only the other servers can know, and has not caught up since.
+    default boolean isRolledBack() {
+        return false;
+    }
+
     /// The memory limit with which the server has started; 0 for none.
     default long memoryLimitBytes() {
         return 0;

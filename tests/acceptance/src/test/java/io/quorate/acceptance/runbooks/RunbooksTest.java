@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.Flood;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -107,7 +108,10 @@ final class RunbooksTest {
         }
 
         var runbook = new Runbook("The majority is lost", machines);
-        assertThat(runbook.typeOn(third, "yes")).contains("znodes");
+        Files.writeString(Path.of(third.config() + ".before-recovery-300"), "# of an earlier recovery\n");
+        String recovered = runbook.typeOn(third, "yes");
+        assertThat(recovered).contains("znodes");
+        runbook.replace("EPOCH", recovered.replaceFirst("(?s).*Recovered at epoch (\\d+).*", "$1"));
         String _ = runbook.typeOn(third);
         machines.awaitServing(List.of(third));
         TreeImage alone = write(List.of(third), "/alone", 1);
@@ -120,6 +124,46 @@ final class RunbooksTest {
 
         machines.kill(third);
         machines.awaitServing(others);
+    }
+
+    @Test
+    @Tag("long")
+    void acknowledgedWritesAreLost() throws Exception {
+        install(Map.of());
+        Member restored = ensemble.member(2);
+        startTheOthers();
+        machines.start(third);
+        machines.awaitServing(ensemble.members());
+        TreeImage _ = write(others, "/before", 10);
+        ensemble.member(1).stop();
+        restored.stop();
+        Path copy = testbed.directory().resolve("copy");
+        restored.data().copyTo(copy);
+        restored.start();
+        machines.awaitServing(List.of(restored, third));
+        TreeImage _ = write(List.of(third), "/acknowledged", 30);
+        machines.kill(third);
+        restored.stop();
+        new DataFiles(copy).copyTo(restored.dataDirectory());
+        startTheOthers();
+        TreeImage wanted = write(others, "/later", 1);
+        assertThat(wanted.below("/acknowledged")).isEmpty();
+
+        machines.start(third);
+        machines.awaitServing(ensemble.members());
+        assertThat(third.ask("cond")).contains("writes_lost");
+        machines.kill(third);
+        machines.start(third);
+        machines.awaitServing(ensemble.members());
+        Eventually.passes(
+                "it outlasts a restart", () -> assertThat(third.ask("cond")).contains("writes_lost"));
+
+        var runbook = new Runbook("Acknowledged writes are lost", machines);
+        assertThat(runbook.typeOn(third)).contains("/acknowledged/1-", "/acknowledged/29-");
+        String _ = runbook.typeOn(third);
+        Eventually.passes(
+                "the condition ends", () -> assertThat(third.ask("cond")).doesNotContain("writes_lost"));
+        confirmAllServe(runbook, wanted);
     }
 
     /// Creates znodes below `/app/queue` until the leader refuses.
@@ -262,6 +306,8 @@ final class RunbooksTest {
         // Each server must have the first deletion in its log.
         machines.assertEachHas(TreeImage.through(third));
 
+        // As after an earlier use of the runbook.
+        Files.createDirectories(third.dataDirectory().resolve("version-2.old"));
         var runbook = new Runbook("A script has deleted everything", machines);
         String zxid = Pattern.compile("zxid (0x\\w+)")
                 .matcher(runbook.typeOn(third))

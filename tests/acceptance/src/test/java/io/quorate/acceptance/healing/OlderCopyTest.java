@@ -1,0 +1,116 @@
+package io.quorate.acceptance.healing;
+
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.Flood;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Servers are started on older copies of their data directories. For a loss that no server can notice in time, see
+/// the test of its runbook.
+final class OlderCopyTest {
+    /// Several rounds of an election.
+    private static final Duration A_WHILE = Duration.ofSeconds(1);
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @Test
+    void aFollowerWithAnOlderCopyDoesNotElectAServerThatHasLagged() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of()).startLedBy(3);
+        Member lagging = ensemble.member(1);
+        Member restored = ensemble.member(2);
+        Member leader = ensemble.member(3);
+        Path copy = copyWhileStopped(restored);
+        write(leader, "/seen", 1);
+        awaitMarks(ensemble);
+        lagging.stop();
+        write(leader, "/acknowledged", 30);
+        TreeImage acknowledged = Agreement.assertSameTrees(ensemble);
+        ensemble.stop();
+        new DataFiles(copy).copyTo(restored.dataDirectory());
+
+        lagging.start();
+        restored.start();
+
+        Eventually.passes("it says so", () -> assertThat(restored.ask("cond")).contains("older copy"));
+        Eventually.stays(
+                "no server serves",
+                A_WHILE,
+                () -> lagging.mode().isEmpty() && restored.mode().isEmpty());
+        leader.start();
+        ensemble.awaitServing();
+        assertThat(Agreement.assertSameTrees(ensemble).differences(acknowledged))
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void anEnsembleGoesOnFromCopiesOfDifferentMoments() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of()).start();
+        for (Member member : ensemble.members()) {
+            write(member, "/before" + member.id(), 1);
+            awaitMarks(ensemble);
+            Path _ = copyWhileStopped(member);
+            ensemble.awaitServing();
+        }
+        write(ensemble.member(1), "/undone", 1);
+        ensemble.stop();
+        for (Member member : ensemble.members()) {
+            new DataFiles(copyOf(member)).copyTo(member.dataDirectory());
+        }
+
+        ensemble.start();
+
+        try (StockClient client = StockClient.connect(ensemble)) {
+            assertThat(client.zk().getChildren("/", false))
+                    .containsExactlyInAnyOrder("zookeeper", "before1", "before2", "before3");
+        }
+        for (Member member : ensemble.members()) {
+            assertThat(member.ask("cond")).doesNotContain("writes_lost");
+        }
+    }
+
+    private Path copyOf(Member member) {
+        return testbed.directory().resolve("copy-" + member.id());
+    }
+
+    private Path copyWhileStopped(Member member) {
+        member.stop();
+        member.data().copyTo(copyOf(member));
+        member.start();
+        var _ = member.awaitServing();
+        return copyOf(member);
+    }
+
+    private static void write(Member member, String root, int znodes) throws Exception {
+        try (StockClient client = StockClient.connect(member)) {
+            Flood.create(client.zk(), root, znodes);
+        }
+    }
+
+    /// When the writes have ended, all servers come to know the same marks.
+    private static void awaitMarks(Ensemble ensemble) throws Exception {
+        TreeImage _ = Agreement.assertSameTrees(ensemble);
+        Eventually.passes("the servers have the same progress", () -> {
+            List<byte[]> files = ensemble.members().stream()
+                    .map(member -> DataFiles.content(member.versionTwo().resolve("progress")))
+                    .toList();
+            assertThat(files).allSatisfy(file -> assertThat(file).isEqualTo(files.getFirst()));
+        });
+    }
+}

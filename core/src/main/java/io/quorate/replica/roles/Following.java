@@ -149,6 +149,7 @@ public final class Following implements Role {
             }
             case Event.SnapshotReceived(LinkId eventLink, var tree)
             when link.hasId(eventLink) -> {
+                context.standing().rollbacks().onSnapshot(tree.zxid());
                 context.membership().proposeFromSnapshot(tree);
                 history.install(tree);
                 pipeline.onSnapshotReceived();
@@ -398,7 +399,10 @@ public final class Following implements Role {
 
     private void acknowledgeEpoch(OptionalLong currentEpoch) {
         phase = Phase.EPOCH_ACCEPTED;
-        if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
+        PeerMessage.AckEpoch request = context.standing().rollbacks().snapshotRequest(currentEpoch);
+        if (request != null) {
+            send(request);
+        } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
             send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch));
         } else {
             send(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
@@ -425,6 +429,9 @@ public final class Following implements Role {
     /// Txns that follow TRUNC must not be appended until the truncation is complete.
     private void onTrunc(Zxid end) {
         startSync(SyncMode.TRUNC);
+        if (failure == null && context.standing().rollbacks().refusesTruncation(end)) {
+            fail(Sentence.of("leader %s lacks committed txns; reconnects to keep them aside", leader));
+        }
         if (failure == null) {
             truncating = true;
             history.truncate(end);

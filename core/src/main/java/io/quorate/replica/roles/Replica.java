@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One server of the ensemble as a state machine: events in, effects out. It is driven by one thread and owns all
@@ -48,6 +49,7 @@ public final class Replica {
     private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final SnapshotSchedule snapshotSchedule;
+    private final Consumer<ServerId> announceState;
     private Role role;
 
     /// The zxid of a restore whose result is not known yet. It is known when the next epoch is established.
@@ -67,6 +69,7 @@ public final class Replica {
                 recovered.replayed(),
                 new SplittableRandom(settings.seed()));
         pipeline = new RequestPipeline(context);
+        announceState = context.election()::announceStateTo;
         role = new Looking(context, pipeline);
     }
 
@@ -144,6 +147,7 @@ public final class Replica {
     private void finishStep(Role next) {
         transitionTo(next);
         context.disk().check();
+        context.standing().rollbacks().afterStep(role.isBroadcasting(), announceState);
         if (role.isBroadcasting()) {
             context.standing().announceNews();
             reportRestoreResult();
@@ -293,7 +297,9 @@ public final class Replica {
 
     /// When the next {@link Event.Tick} is due, in monotonic nanoseconds; `Long.MAX_VALUE` if no timer is pending.
     public long wakeAtNanos() {
-        return Math.min(context.disk().wakeAtNanos(), Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos()));
+        long roleNanos =
+                Math.min(role.wakeAtNanos(), context.standing().rollbacks().wakeAtNanos());
+        return Math.min(context.disk().wakeAtNanos(), Math.min(roleNanos, pipeline.wakeAtNanos()));
     }
 
     /// Whether a write is pending and the disk has completed nothing for `syncLimit`.

@@ -229,6 +229,13 @@ public final class Election {
         sendToVoters(notification(state, currentVote));
     }
 
+    /// Repeats this server's state or vote to a voter, if that is connected.
+    public void announceStateTo(ServerId server) {
+        if (configurations.isVoter(self) && configurations.isVoter(server) && !disconnected.contains(server)) {
+            output.send(server, notification(state, searching ? proposal : currentVote));
+        }
+    }
+
     /// Asks the other voters whether they have lost the leader too. A voter that has sends the same notification, or
     /// its vote if it is already looking. ZooKeeper's followers ignore the question.
     public void suspectLeader() {
@@ -334,6 +341,11 @@ public final class Election {
                 answerSupporter(from, notification);
                 countVotes(nowNanos);
             }
+            return;
+        }
+        if (notification.report().rejoining() && proposal.leader().equals(from)) {
+            output.explain(Sentence.of("%s is no longer a candidate: starts a new round", from));
+            startNewRound(nowNanos);
             return;
         }
         if (notification.report().rejoining() && notification.state() != ServerState.LOOKING) {

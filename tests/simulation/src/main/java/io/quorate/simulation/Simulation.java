@@ -131,6 +131,8 @@ public final class Simulation {
             case FLIP -> faults.data().flipBit(first);
             case WIPE -> faults.data().wipe(first);
             case EMPTY -> faults.data().wipeUnannounced(first);
+            case COPY -> faults.data().copy(first);
+            case ROLL_BACK -> faults.data().rollBack(first);
             case DAMAGE -> faults.data().damage(first, Damage.of(action.number(1)));
             case DAMAGE_ANY -> faults.data().damageAny(first, Damage.of(action.number(1)));
             case RECOVER -> recover(action);

@@ -2,6 +2,7 @@ package io.quorate.tree;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
+import io.quorate.protocol.snapshot.EncodedZnode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,14 @@ public final class MemoryCost {
         return ZNODE_BYTES + (long) pathBytes + nameBytes + ofContent(dataBytes, acl);
     }
 
+    /// About the size that a znode of a snapshot will have in a tree.
+    public static long ofZnode(EncodedZnode znode) {
+        int nameBytes = znode.pathTo() - ZnodeName.lastSlash(znode.path(), znode.pathFrom(), znode.pathTo()) - 1;
+        int pathBytes = znode.pathTo() - znode.pathFrom();
+        List<Acl> acl = Acl.OPEN.equals(znode.acl()) ? Acl.OPEN : znode.acl();
+        return ofZnode(pathBytes, Math.clamp(nameBytes, 0, pathBytes), Math.max(0, znode.dataLength()), acl);
+    }
+
     /// The part of {@link #ofZnode} that an update can change.
     static long ofContent(int dataBytes, @Nullable List<Acl> acl) {
         long data = dataBytes <= Znode.MAX_INLINE_BYTES
@@ -48,7 +57,7 @@ public final class MemoryCost {
     }
 
     /// The size of an array, with its share of the unusable rest of a region.
-    private static long ofArray(int bytes) {
+    public static long ofArray(int bytes) {
         if (bytes <= REGION_BYTES / 16) {
             return bytes;
         }

@@ -105,8 +105,14 @@ export const CONDITIONS = {
   'The tree takes %s.': '数据树已占用 %s。',
   'Watches and credentials on this server take %s.': '该服务器上的 watch 和凭据已占用 %s。',
   'Delete znodes, or raise ZK_SERVER_HEAP.': '删除 znode，或调大 ZK_SERVER_HEAP。',
-  'Delete znodes, or raise ZK_SERVER_HEAP on every server. Server %s has the smallest limit.':
-    '删除 znode，或在每台服务器上调大 ZK_SERVER_HEAP。服务器 %s 的上限最小。',
+  'Server %s sets the limit. Delete znodes, or raise ZK_SERVER_HEAP on every voter. If that server is gone, restart the others.':
+    '上限由服务器 %s 决定。请删除 znode，或在每个投票成员上调大 ZK_SERVER_HEAP。如果该服务器已不存在，请重启其余服务器。',
+  'The heap can run out: the tree takes %s, and the memory limit of %s is suspended, as the tree has grown without it.':
+    '堆内存可能耗尽：数据树已占用 %s。这些数据不是在内存上限（%s）之下写入的，该上限暂不生效。',
+  'This observer serves no clients: its heap is too small for a tree of %s.': '该 observer 已停止服务：堆内存放不下 %s 的数据树。',
+  'Set ZK_SERVER_HEAP=%s or more, and restart this server.': '将 ZK_SERVER_HEAP 设为 %s 或更大，然后重启该服务器。',
+  'This server serves no clients: its heap is too small.': '该服务器已停止服务：堆内存太小。',
+  'Raise ZK_SERVER_HEAP, or delete znodes. The server tries again by itself.': '调大 ZK_SERVER_HEAP，或删除 znode。服务器会自动重试。',
   'Subtrees that have grown: %s.': '增长的子树：%s。',
   'Close the sessions that have the most watches, or raise ZK_SERVER_HEAP.':
     '关闭 watch 最多的会话，或调大 ZK_SERVER_HEAP。',

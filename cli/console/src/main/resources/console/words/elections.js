@@ -47,6 +47,7 @@ export const ELECTIONS = {
   'leader %s uses zxids with 40-bit counters, which this release cannot read':
     'leader %s 使用 40 位计数器的 zxid，此版本无法读取',
   'the leader sent more txns than fit in memory while the log was being truncated': '截断日志期间，它发送的数据超出了内存限额',
+  'the heap of this observer is too small for a tree of %d bytes': '该 observer 的堆内存放不下 %s 字节的数据树',
   'leader %s has timed out': 'leader %s 没有响应',
   'the epoch is established; reconnects to request a snapshot': 'epoch 已经开始，需要一个快照',
   'cannot truncate the log to zxid %s, which it does not contain': '日志中没有可以截断到的事务 %s',

@@ -18,6 +18,9 @@ public record MemoryLimit(long bytes) {
     private static final int SMALL_UPDATES = 6;
     private static final int SESSIONS = 16;
 
+    /// In the same unit: beyond the reserves that persistent znodes can take.
+    private static final int OUTGROWN = 8;
+
     /// The share of the limit that sessions may take, however large the rest of the tree is.
     private static final int SESSION_SHARE = 8;
 
@@ -35,6 +38,26 @@ public record MemoryLimit(long bytes) {
     /// The heap for which this limit is the default.
     public long heapBytes() {
         return BASE_HEAP_BYTES + HEAP_FACTOR * bytes;
+    }
+
+    /// The smallest limit that {@linkplain #leavesRoomFor leaves room} for a tree of this size.
+    public static MemoryLimit withRoomFor(long treeBytes) {
+        return new MemoryLimit(treeBytes + treeBytes / 4);
+    }
+
+    /// Whether a tree of this size takes at most four fifths of the limit.
+    public boolean leavesRoomFor(long treeBytes) {
+        return withRoomFor(treeBytes).bytes <= bytes;
+    }
+
+    /// Whether `tree` has more persistent znodes than any reserve permits, so that it has grown without this limit.
+    public boolean isOutgrownBy(Tree tree) {
+        return room(OUTGROWN, tree.persistentBytes()) < 0;
+    }
+
+    /// The largest tree that fits into the heap of this limit at all: five sixths of what is not the base.
+    public long capacityBytes() {
+        return bytes > Long.MAX_VALUE / 5 ? Long.MAX_VALUE : 5 * bytes / 2;
     }
 
     /// Whether any write may take the tree from `before` to `after`. The last write crosses the limit, so that

@@ -1,10 +1,31 @@
 package io.quorate.replica;
 
+import io.quorate.operation.MemoryLimit;
+
 /// How a server protects itself against lost data and a full heap.
 ///
 /// @param healsFromPeers whether servers tell each other who has had data, and who has lost it
-/// @param memoryLimitBytes the largest tree that this server can hold; 0 for no limit
-public record GuardSettings(boolean healsFromPeers, long memoryLimitBytes) {
+/// @param memoryLimitBytes the size at which the tree stops growing if this server votes; 0 for no limit
+/// @param defaultMemoryLimitBytes the limit that follows from this server's heap; 0 if the heap is unknown
+public record GuardSettings(boolean healsFromPeers, long memoryLimitBytes, long defaultMemoryLimitBytes) {
     /// ZooKeeper's behavior.
     public static final GuardSettings OFF = new GuardSettings(false, 0);
+
+    /// With a configured limit.
+    public GuardSettings(boolean healsFromPeers, long memoryLimitBytes) {
+        this(healsFromPeers, memoryLimitBytes, 0);
+    }
+
+    /// Whether the limit follows from the heap, and not from an operator's choice.
+    public boolean hasDefaultMemoryLimit() {
+        return memoryLimitBytes > 0 && memoryLimitBytes == defaultMemoryLimitBytes;
+    }
+
+    /// The largest tree that this server takes as an observer; `Long.MAX_VALUE` for any. A low configured limit does
+    /// not reduce it, as it says nothing about the heap.
+    public long observerCapacityBytes() {
+        return memoryLimitBytes == 0
+                ? Long.MAX_VALUE
+                : new MemoryLimit(Math.max(memoryLimitBytes, defaultMemoryLimitBytes)).capacityBytes();
+    }
 }

@@ -13,8 +13,14 @@ import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The limit for the tree. Server 3 leads, and clients use a follower.
 final class MemoryLimitTest {
@@ -111,6 +117,97 @@ final class MemoryLimitTest {
 
         assertThat(ensemble.status(1).memory().limitingServer()).isEqualTo(new ServerId(2));
         assertThat(ensemble.status(1).memory().usedBytes()).isBetween(LIMIT, LIMIT + LIMIT / 64);
+    }
+
+    @Test
+    void aRestartLiftsTheLimitOfAVoterThatIsGone() {
+        fill(start(4 * LIMIT, LIMIT, 4 * LIMIT), 2000, PERSISTENT);
+        ensemble.crash(2);
+        restart(new GuardSettings(true, 4 * LIMIT), 1, 3);
+
+        assertThat(call(connect(1), create("/more", 200_000, PERSISTENT))).isEqualTo(OK);
+        assertThat(ensemble.status(1).memory().limitBytes()).isEqualTo(4 * LIMIT);
+    }
+
+    private void restart(GuardSettings guards, long... servers) {
+        ensemble.guards = guards;
+        LongStream.of(servers).forEach(ensemble::crash);
+        LongStream.of(servers).forEach(ensemble::start);
+        ensemble.run(5000);
+        ensemble.await(() -> LongStream.of(servers).allMatch(ensemble::serves), 20);
+    }
+
+    private static GuardSettings heapFor(long limit) {
+        return new GuardSettings(true, limit, limit);
+    }
+
+    private void createPercentOfTheLimit(TestClient client, int percent) {
+        for (int i = 0; i < percent; i++) {
+            assertThat(call(client, create("/n" + created++, (int) LIMIT / 100 - 128, PERSISTENT)))
+                    .isEqualTo(OK);
+        }
+    }
+
+    /// Servers without a limit stand for ZooKeeper and earlier releases.
+    @ParameterizedTest
+    @ValueSource(ints = {85, 105, 150})
+    void aTreeThatIsLargeFromTheStartGrowsOnUntilTheHeapIsRaised(int percent) {
+        createPercentOfTheLimit(start(0), percent);
+        for (long server = 1; server <= 3; server++) {
+            restart(heapFor(LIMIT), server);
+        }
+        createPercentOfTheLimit(connect(1), 20);
+        restart(heapFor(LIMIT), 1, 2, 3);
+        createPercentOfTheLimit(connect(1), 20);
+        assertThat(ensemble.status(1).memory().suspendedLimitBytes()).isEqualTo(LIMIT);
+
+        restart(heapFor(3 * LIMIT), 1, 2, 3);
+        fill(connect(1), 2000, PERSISTENT);
+        assertThat(ensemble.tree(1).memoryBytes()).isBetween(3 * LIMIT, 3 * LIMIT + 3 * LIMIT / 64);
+    }
+
+    @Test
+    void anEmptyServerDoesNotLimitTheTreeThatItReceives() {
+        createPercentOfTheLimit(start(0), 105);
+        ensemble.crash(2);
+        ensemble.server(2).disk.wipe();
+        restart(heapFor(LIMIT), 2);
+
+        createPercentOfTheLimit(connect(1), 5);
+    }
+
+    @Test
+    void aRestartDoesNotLiftTheDefaultLimitUnderWhichTheTreeHasGrown() {
+        createPercentOfTheLimit(start(0), 70);
+        restart(heapFor(LIMIT), 1, 2, 3);
+        fill(connect(1), 2000, PERSISTENT);
+        restart(heapFor(LIMIT), 1, 2, 3);
+
+        assertThat(fill(connect(1), 2000, PERSISTENT)).isZero();
+        assertThat(ensemble.status(2).memory().limitingServer()).isEqualTo(new ServerId(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"105, false", "150, true"})
+    void release030KeepsItsLimitUnlessTheTreeIsOlder(int percent, boolean grows) {
+        createPercentOfTheLimit(start(0), percent);
+        ensemble.servers.forEach((id, server) -> {
+            ensemble.crash(id);
+            server.disk.roster = new Roster(0, Set.of(), Map.of(new ServerId(id % 3 + 1), LIMIT));
+        });
+        restart(heapFor(LIMIT), 1, 2, 3);
+
+        assertThat(call(connect(1), create("/more", 2000, PERSISTENT))).isEqualTo(grows ? OK : BAD_ARGUMENTS);
+    }
+
+    @Test
+    void aSmallerHeapDoesNotStopGrowth() {
+        start(0);
+        restart(heapFor(2 * LIMIT), 1, 2, 3);
+        createPercentOfTheLimit(connect(1), 105);
+        restart(heapFor(LIMIT), 2);
+
+        createPercentOfTheLimit(connect(1), 5);
     }
 
     @Test

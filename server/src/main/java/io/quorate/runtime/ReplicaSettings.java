@@ -1,7 +1,7 @@
 package io.quorate.runtime;
 
-import io.quorate.replica.GuardSettings;
 import io.quorate.replica.Settings;
+import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.TxnSizeLimits;
 
@@ -41,9 +41,7 @@ public final class ReplicaSettings {
                 config.znodes().cleaner(),
                 membership.settings(),
                 config.failover(),
-                new GuardSettings(
-                        config.storage().guards().healsFromPeers(),
-                        config.znodes().memoryLimitBytes()),
+                ConfiguredGuards.of(config),
                 seed);
     }
 }

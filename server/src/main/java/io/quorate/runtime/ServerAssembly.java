@@ -117,7 +117,7 @@ final class ServerAssembly {
         AdminPorts.open(config, stats, recentEvents, new SnapshotEndpoints(config, stats, snapshots, restorer), web);
         ClientPorts clientPorts = new ClientPorts(config, stats, shutdown);
         ClientListener clients = clientPorts.open(loops, inbox);
-        Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, audit);
+        Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, stats, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
         ReplicaLogger replicaLogger = new ReplicaLogger(
                 System::nanoTime,
@@ -255,13 +255,21 @@ final class ServerAssembly {
             EventInbox inbox,
             DataDirectory directory,
             RecentEvents recentEvents,
+            LiveServerStats stats,
             @Nullable AuditLog audit) {
         if (config.membership().standalone()) {
             return null;
         }
         LogScanner scanner = new LogScanner(directory.log(), inbox::post, fatalErrors);
-        Peers peers =
-                new Peers(config, loops, inbox, inbox::postWithoutBlocking, scanner, recentEvents, new LoginLog(audit));
+        Peers peers = new Peers(
+                config,
+                loops,
+                inbox,
+                inbox::postWithoutBlocking,
+                scanner,
+                recentEvents,
+                stats::appliedTree,
+                new LoginLog(audit));
         shutdown.add(peers::stop);
         try {
             peers.start();

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses the writes that would grow the tree beyond the memory of the smallest member.
+/// Refuses the writes that would grow the tree beyond the memory of the smallest voter.
 final class GrowthGuard {
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_PATH_CHARS = 200;
@@ -80,7 +80,7 @@ final class GrowthGuard {
         if (clock.nowNanos() >= nextWarningNanos) {
             nextWarningNanos = clock.nowNanos() + WARNING_INTERVAL_NANOS;
             outbox.warn(("Refused %s: the tree takes %d bytes, and the memory limit of server %s is %d."
-                            + " Delete znodes, or raise the heap of all servers")
+                            + " Delete znodes, or raise the heap of that server and of all voters with the same")
                     .formatted(
                             what,
                             tree.memoryBytes(),

@@ -1,5 +1,6 @@
 package io.quorate.replica.state;
 
+import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.operation.MemoryLimit;
@@ -19,10 +20,16 @@ public final class TreeMemory {
 
     private static final int MARKS_PER_LIMIT = 16;
 
+    /// An observer that is too small tries again after this many ticks, and then twice as many, up to 32 times.
+    private static final int RETRY_TICKS = 5;
+
+    private static final int MAX_RETRY_DOUBLINGS = 5;
+
     private record Mark(long bytes, Zxid zxid) {}
 
     private final ServerId self;
-    private final long ownBytes;
+    private final OwnMemoryLimit own;
+    private final long capacityBytes;
     private final History history;
     private final Membership membership;
     private final Members members;
@@ -32,9 +39,13 @@ public final class TreeMemory {
     private MemoryLimit limit = MemoryLimit.NONE;
 
     private @Nullable ServerId limitingServer;
-    private boolean limitsDiffer;
     private @Nullable Configurations configurations;
     private Map<ServerId, Long> reported = Map.of();
+
+    /// The size of the tree that this observer could not hold; 0 if it can.
+    private long excessiveBytes;
+
+    private int failedAttempts;
 
     private long refusedWrites;
     private long lastRefusalNanos;
@@ -49,14 +60,46 @@ public final class TreeMemory {
 
     TreeMemory(Settings settings, History history, Membership membership, Members members, ReplicaClock clock) {
         self = settings.self();
-        ownBytes = settings.guards().memoryLimitBytes();
+        own = new OwnMemoryLimit(settings.guards(), self, members.savedMemoryLimits(), history.tree());
+        members.setMemoryLimit(own.bytes());
+        capacityBytes = settings.guards().observerCapacityBytes();
         this.history = history;
         this.membership = membership;
         this.members = members;
         this.clock = clock;
     }
 
-    /// The smallest limit of all members, including those that are away.
+    /// Call after each step.
+    ///
+    /// @param isBroadcasting whether this server has the history of an established leader
+    /// @return whether this server's own limit has changed, which must be saved and reported
+    public boolean review(boolean isBroadcasting) {
+        if (isBroadcasting) {
+            excessiveBytes = 0;
+            // A tree that stays near the capacity must not be fetched again and again.
+            failedAttempts = history.tree().memoryBytes() <= capacityBytes / 5 * 4 ? 0 : failedAttempts;
+        }
+        long before = own.bytes();
+        own.review(history.tree(), isBroadcasting);
+        boolean hasChanged = own.bytes() != before;
+        if (hasChanged || isOutdated(limit)) {
+            members.setMemoryLimit(own.bytes());
+            findSmallestLimit();
+        }
+        return hasChanged;
+    }
+
+    /// Observers are not told when a voter suspends its limit, but can tell from the tree.
+    private boolean isOutdated(MemoryLimit ofVoter) {
+        return ofVoter.isOutgrownBy(history.tree()) && membership.isObserver();
+    }
+
+    /// The limit that this server sets for itself; 0 for none.
+    public long ownLimitBytes() {
+        return own.bytes();
+    }
+
+    /// The smallest limit of the voters. That of a voter that is away counts until this server restarts.
     @SuppressWarnings("ReferenceEquality") // both are immutable, and are replaced when they change
     public MemoryLimit limit() {
         if (configurations != membership.configurations() || reported != members.memoryLimits()) {
@@ -69,23 +112,44 @@ public final class TreeMemory {
         configurations = membership.configurations();
         reported = members.memoryLimits();
         Map<ServerId, Long> limits = new TreeMap<>(reported);
-        limits.keySet().removeIf(server -> membership.configurations().member(server) == null);
-        limits.put(self, ownBytes);
+        limits.put(self, own.bytes());
+        limits.keySet().removeIf(server -> !membership.configurations().isVoter(server));
         limit = MemoryLimit.NONE;
         limitingServer = null;
-        limitsDiffer = limits.values().stream().distinct().count() > 1;
         limits.forEach((server, bytes) -> {
-            if (bytes > 0 && bytes < limit.bytes()) {
+            if (bytes > 0 && bytes < limit.bytes() && !isOutdated(new MemoryLimit(bytes))) {
                 limit = new MemoryLimit(bytes);
                 limitingServer = server;
             }
         });
     }
 
-    /// The member with the smallest limit; null if no member has one.
+    /// The voter with the smallest limit, of equal ones the first; null if no voter has one.
     public @Nullable ServerId limitingServer() {
         MemoryLimit unused = limit();
         return limitingServer;
+    }
+
+    /// Whether this server is an observer whose tree is about to exhaust its heap.
+    public boolean exceedsCapacity() {
+        return history.tree().memoryBytes() > capacityBytes && membership.isObserver();
+    }
+
+    /// This observer leaves its leader, because it cannot hold a tree of this size.
+    ///
+    /// @return the reason, for the log
+    public Sentence onTooLarge(long treeBytes) {
+        // A smaller tree may not fit beside the one that it replaces.
+        excessiveBytes = Math.max(treeBytes, history.tree().memoryBytes());
+        failedAttempts++;
+        return Sentence.of("the heap of this observer is too small for a tree of %d bytes", excessiveBytes);
+    }
+
+    /// How long an observer that is too small waits before it asks for the tree again; otherwise 0.
+    public long retryDelayNanos() {
+        return excessiveBytes == 0
+                ? 0
+                : clock.ticksNanos(RETRY_TICKS << Math.min(failedAttempts - 1, MAX_RETRY_DOUBLINGS));
     }
 
     /// Counts a write that this server has refused as the leader.
@@ -117,10 +181,12 @@ public final class TreeMemory {
         return new MemoryUse(
                 bytes,
                 limitingServer == null ? 0 : limitBytes,
-                limitsDiffer ? limitingServer : null,
+                limitingServer,
                 bytes >= limitBytes || justRefused,
                 refusedWrites,
                 older.zxid,
-                clients);
+                clients,
+                own.suspendedBytes(),
+                membership.isObserver() ? excessiveBytes : 0);
     }
 }

@@ -61,7 +61,7 @@ public final class ConditionMonitor {
                         membership.oracle() != null),
                 new RejoiningCheck(() -> stats.status().rejoining()),
                 new LostWritesCheck(lostWrites),
-                new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees),
+                new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
                 new DiskCheck(stats.diskCondition(), InstantSource.system()),
                 new CertificateCheck(
                         stats.certificates()::expiries,

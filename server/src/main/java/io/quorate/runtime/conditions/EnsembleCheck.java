@@ -74,6 +74,11 @@ final class EnsembleCheck implements ConditionCheck {
     }
 
     private Condition notServing(Status status) {
+        if (status.memory().excessiveBytes() > 0) {
+            return ConditionKind.NOT_SERVING.with(
+                    Sentence.of("This server serves no clients: its heap is too small."),
+                    Sentence.of("Raise ZK_SERVER_HEAP, or delete znodes. The server tries again by itself."));
+        }
         if (status.standalone() || status.state() != ServerState.LOOKING) {
             return ConditionKind.NOT_SERVING.with(
                     Sentence.of("This server serves no clients: it is still synchronizing."),

@@ -7,9 +7,10 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.GuardSettings;
+import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogScanner;
-import io.quorate.runtime.disk.TreeReceiver;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.sasl.LoginFailure;
@@ -23,7 +24,7 @@ import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.UnusableKeysException;
-import io.quorate.tree.TreeBuilder;
+import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,7 +56,7 @@ public final class Peers {
     private final QuorumPort quorum;
     private final PeerSecurity security;
     private final LogScanner scanner;
-    private Configurations configurations;
+    private volatile Configurations configurations;
 
     /// This server's addresses.
     private List<PeerAddress> own;
@@ -66,6 +68,7 @@ public final class Peers {
 
     /// @param ownVotes receives the notifications that this server sends to itself; must not block
     /// @param recentEvents records lost and restored connections to other servers
+    /// @param appliedTree this server's tree, for any thread
     public Peers(
             ServerConfig config,
             SocketLoops loops,
@@ -73,12 +76,14 @@ public final class Peers {
             Consumer<Event> ownVotes,
             LogScanner scanner,
             RecentEvents recentEvents,
+            Supplier<Tree> appliedTree,
             LoginListener logins) {
         this.scanner = scanner;
         this.membership = config.membership();
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
         TtlForms forms = config.znodes().ttlForms();
+        GuardSettings guards = ConfiguredGuards.of(config);
         this.ownVotes = ownVotes;
         security = security(config, logins);
         own = ownAddresses(membership.own());
@@ -113,7 +118,12 @@ public final class Peers {
                         timing.betweenDialsMillis()),
                 security,
                 inbox,
-                zxid -> new TreeReceiver(zxid, new TreeBuilder(forms)));
+                zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(guards)));
+    }
+
+    /// A voter tries to load any tree, as the quorum may need it.
+    private long capacityBytes(GuardSettings guards) {
+        return configurations.current().isObserver(membership.self()) ? guards.observerCapacityBytes() : Long.MAX_VALUE;
     }
 
     public Encryption encryption() {

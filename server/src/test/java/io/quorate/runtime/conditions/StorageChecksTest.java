@@ -9,7 +9,9 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionCheck;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
+import io.quorate.model.ServerId;
 import io.quorate.model.SubtreeGrowth;
+import io.quorate.model.Zxid;
 import io.quorate.replica.MemoryUse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,12 +60,36 @@ final class StorageChecksTest {
         assertThat(withFreeLogSpace(221)).isEmpty();
     }
 
+    private static Condition heapCondition(long limitBytes, long suspendedBytes, long excessiveBytes) {
+        var use = new MemoryUse(
+                100 * MIB,
+                limitBytes,
+                limitBytes == 0 ? null : new ServerId(2),
+                limitBytes > 0,
+                0,
+                Zxid.ZERO,
+                MemoryUse.Clients.NONE,
+                suspendedBytes,
+                excessiveBytes);
+        return new HeapCheck(() -> use, List::of, false).evaluate().getFirst();
+    }
+
+    @Test
+    void theConditionsOfTheHeapNameTheLimitingServerOrTheHeapThatIsNeeded() {
+        assertThat(heapCondition(100 * MIB, 0, 0).advice().toString()).startsWith("Server 2 sets the limit.");
+        Condition suspended = heapCondition(0, 75 * MIB, 0);
+        assertThat(suspended.kind() + " " + suspended.advice()).startsWith("heap_low Set ZK_SERVER_HEAP=407 ");
+        Condition tooSmall = heapCondition(0, 75 * MIB, 200 * MIB);
+        assertThat(tooSmall.kind() + " " + tooSmall.advice()).startsWith("heap_full Set ZK_SERVER_HEAP=782 ");
+    }
+
     @Test
     void theHeapIsLowBeforeItIsFullAndNamesWhatHasGrown() {
         AtomicLong percent = new AtomicLong();
         HeapCheck check = new HeapCheck(
                 () -> new MemoryUse(percent.get() * MIB, 100 * MIB),
-                () -> List.of(new SubtreeGrowth("/queue", 9 * MIB, 7)));
+                () -> List.of(new SubtreeGrowth("/queue", 9 * MIB, 7)),
+                false);
         List<List<String>> found = LongStream.of(79, 80, 76, 100, 74)
                 .mapToObj(used -> {
                     percent.set(used);
@@ -75,7 +101,7 @@ final class StorageChecksTest {
         assertThat(sentences(check.evaluate()))
                 .containsExactly("heap_low: The tree takes 90.0 MiB, which is 90 % of the memory limit of 100.0 MiB."
                         + " Subtrees that have grown: /queue (9.0 MiB).");
-        assertThat(new HeapCheck(() -> new MemoryUse(MIB, 0), List::of).evaluate())
+        assertThat(new HeapCheck(() -> new MemoryUse(MIB, 0), List::of, false).evaluate())
                 .isEmpty();
     }
 

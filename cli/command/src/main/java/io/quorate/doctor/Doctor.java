@@ -96,7 +96,7 @@ final class Doctor {
                                             : server.answersAtAll() ? "runs, but does not serve" : "no answer")
                     + HeapCheck.check(server, findings)
                             .map(contents -> "; " + contents.znodes() + " znodes with "
-                                    + ByteSize.text(contents.bytes()) + ", " + contents.need())
+                                    + ByteSize.text(contents.bytes()) + ", for which Quorate " + contents.need())
                             .orElse("")));
         }
         return this;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -45,6 +46,17 @@ public record JvmFlags(List<Path> sources, List<String> words) {
             }
         }
         return new JvmFlags(sources, words);
+    }
+
+    /// The flags that the scripts take from these environment variables.
+    public static JvmFlags of(Map<String, String> environment) {
+        List<String> words = new ArrayList<>();
+        for (String name : List.of("ZK_SERVER_HEAP", "SERVER_JVMFLAGS", "JVMFLAGS")) {
+            if (!environment.getOrDefault(name, "").isEmpty()) {
+                read(name + "='" + environment.get(name) + "'", words);
+            }
+        }
+        return new JvmFlags(List.of(), words);
     }
 
     private static void read(String text, List<String> words) {

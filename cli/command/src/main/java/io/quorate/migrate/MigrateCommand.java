@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -116,9 +117,20 @@ public final class MigrateCommand implements Callable<Integer> {
             description = "How long the ensemble must stay healthy before the next server (default: ${DEFAULT-VALUE}).")
     private int settle;
 
+    @Option(
+            names = "--heap",
+            paramLabel = "MB",
+            description =
+                    "The heap that the start command gives Quorate's servers, for the check (default: as set beside"
+                            + " each zoo.cfg, or that of the running server).")
+    private @Nullable Integer heap;
+
     @Override
     public Integer call() throws InterruptedException {
         try {
+            if (heap != null && heap <= 0) {
+                throw new CommandException("--heap is " + heap + "; expected a number of megabytes, at least 1.");
+            }
             ClientConfiguration configuration = client.read();
             Probe probe = configuration.probe();
             MigrationPlan plan = plan(probe);
@@ -227,7 +239,8 @@ public final class MigrateCommand implements Callable<Integer> {
             complaint.ifPresent(this::say);
             return complaint.isEmpty();
         }
-        Findings findings = PreflightCheck.examine(plan, direction, ensemble, configuration);
+        OptionalLong heapBytes = heap == null ? OptionalLong.empty() : OptionalLong.of((long) heap << 20);
+        Findings findings = PreflightCheck.examine(plan, direction, ensemble, configuration, heapBytes);
         say("");
         FindingsReport.lines(findings).forEach(this::say);
         say("");

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,8 +44,13 @@ final class PreflightCheck {
         this.ensemble = ensemble;
     }
 
+    /// @param heapBytes the heap of the new servers, if the operator has named it
     static Findings examine(
-            MigrationPlan plan, Direction direction, EnsembleStatus ensemble, ClientConfiguration client)
+            MigrationPlan plan,
+            Direction direction,
+            EnsembleStatus ensemble,
+            ClientConfiguration client,
+            OptionalLong heapBytes)
             throws IOException, InterruptedException {
         PreflightCheck preflight = new PreflightCheck(plan, direction, ensemble);
         List<ConfiguredServer> configurations = preflight.configurations();
@@ -55,6 +61,8 @@ final class PreflightCheck {
         MachineCheck.examine(plan, direction, ensemble, preflight.findings);
         if (direction == Direction.BACK) {
             TreeCheck.examine(ensemble, client, preflight.findings);
+        } else {
+            MemoryCheck.examine(plan, ensemble, heapBytes, preflight.findings);
         }
         preflight.commands();
         return preflight.findings;

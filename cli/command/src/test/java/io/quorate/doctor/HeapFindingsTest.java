@@ -44,7 +44,7 @@ final class HeapFindingsTest {
         assertThat(found("3.9.6-quorate-0.1.0", "5000"))
                 .containsExactly(
                         "WARNING zk1:2181: Its heap is 5000 MB, and with 10000000 znodes and 1173 MB of paths and"
-                                + " data a server needs a heap of 8008 MB, with room for growth and for a snapshot from the"
+                                + " data a server of Quorate needs a heap of 8008 MB, with room for growth and for a snapshot from the"
                                 + " leader.");
         assertThat(found("3.9.6-quorate-0.1.0", "8008")).isEmpty();
     }
@@ -61,11 +61,12 @@ final class HeapFindingsTest {
         assertThat(found("3.9.6-quorate-0.3.0", "332", metrics)).isEmpty();
     }
 
-    /// It needs more for the same.
     @Test
-    void nothingIsSaidOfZooKeepersServers() {
-        assertThat(found("3.9.6-0123456789012345678901234567890123456789", "100"))
-                .isEmpty();
+    void zooKeepersServersAreMeasuredToo() {
+        assertThat(found("3.9.6-0123456789012345678901234567890123456789", "5000"))
+                .singleElement()
+                .asString()
+                .contains("a server of Quorate needs a heap of 8008 MB");
     }
 
     @Test
@@ -77,7 +78,7 @@ final class HeapFindingsTest {
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("WARNING zookeeper-env.sh: Its heap is 30 MB, and with 25 znodes and ")
-                        .contains(" a server needs a heap of 33 MB"));
+                        .contains(" a server of Quorate needs a heap of 33 MB"));
         Files.writeString(flags, "ZK_SERVER_HEAP=33\n");
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .noneMatch(line -> line.contains("needs a heap"));

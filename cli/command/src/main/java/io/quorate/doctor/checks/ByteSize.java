@@ -5,7 +5,7 @@ import java.util.Locale;
 /// Formats sizes in bytes.
 public final class ByteSize {
     /// The default of the start scripts.
-    static final long DEFAULT_HEAP_BYTES = 1000L << 20;
+    public static final long DEFAULT_HEAP_BYTES = 1000L << 20;
 
     private ByteSize() {}
 

@@ -4,19 +4,17 @@ import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.command.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
-import io.quorate.installation.ServerRelease;
 import io.quorate.operation.MemoryLimit;
 import io.quorate.probe.RunningServer;
 import io.quorate.tree.MemoryCost;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Checks that the heap of a server gives a memory limit that is large enough for its data and for growth.
 public final class HeapCheck {
-    /// For earlier releases, which do not report their logical size.
+    /// For ZooKeeper and earlier releases, which do not report their logical size.
     private static final long BYTES_PER_ZNODE = 100;
 
     private static final long BYTES_PER_WATCH = 50;
@@ -31,18 +29,32 @@ public final class HeapCheck {
     /// @param memoryBytes what the memory limit counts
     public record Contents(long znodes, long bytes, long memoryBytes) {
         /// The heap with which this data takes four fifths of the default memory limit.
-        long heapBytes() {
-            return new MemoryLimit(memoryBytes + memoryBytes / 4).heapBytes();
+        public long heapMegabytes() {
+            return megabytes(MemoryLimit.withRoomFor(memoryBytes).heapBytes());
+        }
+
+        public boolean fitsInto(long heapBytes) {
+            return MemoryLimit.withRoomFor(memoryBytes).heapBytes() <= heapBytes;
         }
 
         /// As a part of a sentence.
         public String need() {
-            return "needs a heap of " + megabytes(heapBytes()) + " MB";
+            return "needs a heap of " + heapMegabytes() + " MB";
+        }
+
+        /// A sentence without its full stop.
+        public String text() {
+            return "with " + znodes + " znodes and " + ByteSize.text(bytes) + " of paths and data a server of Quorate "
+                    + need() + ", with room for growth and for a snapshot from the leader";
+        }
+
+        public String remedy() {
+            return "Set ZK_SERVER_HEAP=" + heapMegabytes() + " or more in zookeeper-env.sh on every server.";
         }
     }
 
-    private static long megabytes(long bytes) {
-        return (bytes + (1 << 20) - 1) >> 20;
+    public static long megabytes(long bytes) {
+        return Math.ceilDiv(bytes, 1 << 20);
     }
 
     /// Checks a stopped server, using its data files.
@@ -57,48 +69,51 @@ public final class HeapCheck {
         }
     }
 
-    /// Checks a running server, using its replies. Returns the size of its data if it reports one. ZooKeeper
-    /// needs more heap for the same data.
+    /// Checks a running server of Quorate or ZooKeeper, using its replies. Returns the size of its data if it
+    /// reports one.
     public static Optional<Contents> check(RunningServer server, Findings findings) {
-        OptionalDouble znodes = server.metric("znode_count");
-        OptionalDouble bytes = server.metric("approximate_data_size");
-        if (znodes.isEmpty()
-                || bytes.isEmpty()
-                || !server.version().map(ServerRelease::isQuorate).orElse(false)) {
+        Optional<Contents> contents = measure(server);
+        OptionalLong heap = heapOf(server);
+        if (contents.isPresent()
+                && heap.isPresent()
+                && !ConditionQuery.reports(server, ConditionKind.HEAP_LOW)
+                && !ConditionQuery.reports(server, ConditionKind.HEAP_FULL)) {
+            compare(server.name(), heap.getAsLong(), contents.get(), findings);
+        }
+        return contents;
+    }
+
+    /// Empty if the server does not answer `mntr`.
+    public static Optional<Contents> measure(RunningServer server) {
+        long znodes = (long) server.metric("znode_count").orElse(0);
+        long bytes = (long) server.metric("approximate_data_size").orElse(-1);
+        if (znodes <= 0 || bytes < 0) {
             return Optional.empty();
         }
+        // Large values take more than their length. Only their average is known.
+        long dataBytes = Math.max(bytes, znodes * MemoryCost.ofArray((int) Math.min(bytes / znodes, 1 << 30)));
         double treeBytes = server.metric("memory_used_bytes")
-                .orElse(bytes.getAsDouble()
-                        + BYTES_PER_ZNODE * znodes.getAsDouble()
+                .orElse(dataBytes
+                        + BYTES_PER_ZNODE * znodes
                         + MemoryCost.SESSION_BYTES
                                 * server.metric("global_sessions").orElse(0));
         double clientBytes = server.metric("client_memory_bytes")
                 .orElse(BYTES_PER_WATCH * server.metric("watch_count").orElse(0));
-        var contents =
-                new Contents((long) znodes.getAsDouble(), (long) bytes.getAsDouble(), (long) (treeBytes + clientBytes));
-        OptionalLong heap = maxHeap(server);
-        if (heap.isPresent()
-                && !ConditionQuery.reports(server, ConditionKind.HEAP_LOW)
-                && !ConditionQuery.reports(server, ConditionKind.HEAP_FULL)) {
-            compare(server.name(), heap.getAsLong(), contents, findings);
-        }
-        return Optional.of(contents);
+        return Optional.of(new Contents(znodes, bytes, (long) (treeBytes + clientBytes)));
     }
 
-    private static OptionalLong maxHeap(RunningServer server) {
-        Matcher max = MEGABYTES.matcher(server.environment("jvm.memory.max").orElse(""));
+    /// Empty if the server does not answer `envi`. ZooKeeper before 3.10 has only the second name.
+    public static OptionalLong heapOf(RunningServer server) {
+        Matcher max = MEGABYTES.matcher(server.environment("jvm.memory.max")
+                .or(() -> server.environment("os.memory.max"))
+                .orElse(""));
         return max.matches() ? OptionalLong.of(Long.parseLong(max.group(1)) << 20) : OptionalLong.empty();
     }
 
     private static void compare(String where, long heap, Contents contents, Findings findings) {
-        long needed = contents.heapBytes();
-        if (heap < needed) {
+        if (!contents.fitsInto(heap)) {
             findings.warning(
-                    where,
-                    "Its heap is " + megabytes(heap) + " MB, and with " + contents.znodes() + " znodes and "
-                            + ByteSize.text(contents.bytes()) + " of paths and data a server " + contents.need()
-                            + ", with room for growth and for a snapshot from the leader.",
-                    "Set ZK_SERVER_HEAP=" + megabytes(needed) + " in zookeeper-env.sh on every server.");
+                    where, "Its heap is " + megabytes(heap) + " MB, and " + contents.text() + ".", contents.remedy());
         }
     }
 }

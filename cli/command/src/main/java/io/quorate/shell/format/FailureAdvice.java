@@ -32,7 +32,7 @@ public final class FailureAdvice {
                 e.detail() == null
                         ? "The server rejects the arguments for " + path + "."
                         : "The server rejects the arguments for " + path + detail
-                                + ". `quorate doctor --server HOST:PORT` tells whether they are.";
+                                + ". `quorate doctor --server HOST:PORT` tells whether they are, and which server sets it.";
             case QUOTA_EXCEEDED -> "This would exceed the quota for " + path + ". `listquota` shows it.";
             case UNIMPLEMENTED -> "The server does not support this request, or does not allow it.";
             case CONNECTION_LOSS ->

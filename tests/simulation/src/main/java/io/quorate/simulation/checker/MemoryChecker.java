@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// I-MEMORY: a leader applies the smallest limit of all members. The tree does not grow beyond it and the reserves.
-/// Only a write that would grow the tree beyond the limit is refused. The size of a tree depends only on its content.
+/// I-MEMORY: a leader applies the smallest limit of the voters, and never that of an observer. It suspends its own
+/// limit only for a large tree, and does so for one that has outgrown it. The tree does not grow beyond the limit and
+/// the reserves. Only a write that would grow the tree beyond the limit is refused. An observer does not serve a tree
+/// that its heap cannot hold. The size of a tree depends only on its content.
 public final class MemoryChecker implements SimulationListener, Refusals {
     private static final String ID = "I-MEMORY";
 
@@ -44,7 +46,7 @@ public final class MemoryChecker implements SimulationListener, Refusals {
     // Never iterated, so hash order cannot affect a run.
     private final Map<Zxid, Long> limitsOfProposals = new HashMap<>();
 
-    /// For each running server, the last limit that each other server has reported to it.
+    /// For each running server, the last limit that each other server has reported to it since its start.
     private final Map<ServerId, Map<ServerId, Long>> reported = new HashMap<>();
 
     private final Map<ServerId, Configurations> configurations = new HashMap<>();
@@ -53,6 +55,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
     private Tree before;
 
     private Tree after;
+
+    /// The largest tree that a server is known to have had.
+    private long largestBytes;
 
     /// The limit under which the last committed txn was proposed; 0 for none.
     private long limitBytes;
@@ -66,7 +71,8 @@ public final class MemoryChecker implements SimulationListener, Refusals {
 
     @Override
     public void started(ServerView server, Recovered recovered) {
-        reported.put(server.id(), new HashMap<>(recovered.roster().memoryLimits()));
+        reported.put(server.id(), new HashMap<>());
+        largestBytes = Math.max(largestBytes, recovered.tree().memoryBytes());
         configurations.put(server.id(), server.configurations());
     }
 
@@ -75,6 +81,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         Map<ServerId, Long> limits = reported.get(server.id());
         if (server.isForeign()) {
             return;
+        }
+        if (event instanceof Event.Tick && server.memoryLimitBytes() > 0) {
+            checkCapacity(server);
         }
         if (limits != null && event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             limits.put(from, notification.report().memoryLimitBytes());
@@ -106,32 +115,57 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         if (limits == null) {
             return;
         }
-        long expected = smallest(server, limits);
-        if (used != expected) {
+        long own = isVoter(server, server.id()) ? server.memoryLimitBytes() : 0;
+        long withoutOwn = smallest(server, limits, 0);
+        long expected = smallest(server, limits, own);
+        if (used != expected && !(used == withoutOwn && largestBytes > own / 5 * 4)) {
             throw new InvariantViolation(
                     ID,
-                    "leader %s proposes %s with the limit %s, expected %s of %s",
+                    "leader %s proposes %s with the limit %s of server %s, expected %s; the others have reported %s",
                     server.id(),
                     txn,
                     used,
+                    String.valueOf(status.memory().limitingServer()),
                     expected,
                     limits);
         }
+        if (used != expected) {
+            counters.count("memory: proposal with a suspended limit");
+        } else if (used != withoutOwn && server.tree().persistentBytes() > own + own / 8) {
+            throw new InvariantViolation(
+                    ID, "leader %s applies its limit %s to a tree that has outgrown it", server.id(), own);
+        }
     }
 
-    private long smallest(ServerView leader, Map<ServerId, Long> limits) {
-        long smallest = leader.memoryLimitBytes();
+    private boolean isVoter(ServerView leader, ServerId server) {
+        return configurations.getOrDefault(leader.id(), leader.configurations()).isVoter(server);
+    }
+
+    private long smallest(ServerView leader, Map<ServerId, Long> limits, long own) {
+        long smallest = own;
         for (Map.Entry<ServerId, Long> other : limits.entrySet()) {
-            if (configurations
-                                    .getOrDefault(leader.id(), leader.configurations())
-                                    .member(other.getKey())
-                            != null
+            if (!other.getKey().equals(leader.id())
+                    && isVoter(leader, other.getKey())
                     && other.getValue() > 0
                     && (smallest == 0 || other.getValue() < smallest)) {
                 smallest = other.getValue();
             }
         }
         return smallest;
+    }
+
+    private void checkCapacity(ServerView server) {
+        Status status = server.status();
+        long bytes = status.memory().usedBytes();
+        largestBytes = Math.max(largestBytes, bytes);
+        if (status.state() == ServerState.OBSERVING && status.serving() && bytes > server.memoryLimitBytes() * 5 / 2) {
+            throw new InvariantViolation(
+                    ID,
+                    "observer %s serves a tree of %s bytes, with the heap for a limit of %s",
+                    server.id(),
+                    bytes,
+                    server.memoryLimitBytes());
+        }
     }
 
     private static void checkSize(ServerView server, Tree tree) {
@@ -155,6 +189,7 @@ public final class MemoryChecker implements SimulationListener, Refusals {
     public void commit(LoggedTxn txn) {
         before = after;
         after = before.apply(txn.header(), txn.txn()).tree();
+        largestBytes = Math.max(largestBytes, after.memoryBytes());
         limitBytes = limitsOfProposals.getOrDefault(txn.zxid(), 0L);
         if (txn.txn() instanceof Txn.CloseSession
                 && txn.header().cxid() == 0

@@ -145,7 +145,8 @@ final class ServerProcess {
                 new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS),
                 new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
                 machine.random().nextLong());
-        GuardSettings guards = new GuardSettings(setting.guards().healsFromPeers(), machine.memoryLimitBytes());
+        GuardSettings guards = new GuardSettings(
+                setting.guards().healsFromPeers(), machine.memoryLimitBytes(), machine.memoryLimitBytes());
         long startMillis = directory.recordStart(machine.clock().wallMillis());
         Replica replica =
                 new Replica(settings.with(setting.failover()).with(guards), configurations, recovered, startMillis);

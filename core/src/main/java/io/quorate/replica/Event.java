@@ -86,6 +86,9 @@ public sealed interface Event {
     /// The snapshot after a SNAP packet has arrived. Another thread has decoded it into a tree at the packet's zxid.
     record SnapshotReceived(LinkId link, Tree tree) implements LinkEvent, ForLearner {}
 
+    /// The snapshot after a SNAP packet was discarded, because it does not fit into the heap of this observer.
+    record SnapshotTooLarge(LinkId link, long treeBytes) implements LinkEvent, ForLearner {}
+
     // ---- the quorum port, as the leader
 
     record LearnerConnected(LinkId link) implements LinkEvent {}

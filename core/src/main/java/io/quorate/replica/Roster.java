@@ -11,7 +11,7 @@ import java.util.TreeSet;
 ///
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if there was none
 /// @param formerMembers the voters that have had a leader's history since then. One that comes back empty has lost it
-/// @param memoryLimits the memory limit that each other server has reported, in bytes
+/// @param memoryLimits this server's memory limit in bytes, if it is in force. Release 0.3.0 saved those of the others
 /// @param birthMillis when the first leader of this history was elected, since 1970; 0 if unknown
 /// @param lastBackupMillis when the latest backup was taken, since 1970; 0 if none is known
 /// @param joinedMillis when this server last joined a leader after a start, since 1970; 0 if unknown

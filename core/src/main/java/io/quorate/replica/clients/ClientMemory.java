@@ -7,6 +7,7 @@ import io.quorate.replica.MemoryUse;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.TreeMemory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,7 @@ final class ClientMemory {
     private static final int RESERVE_SHARE = 12;
     private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final long serverLimitBytes;
+    private final TreeMemory memory;
     private final History history;
     private final ReplicaClock clock;
     private final ConnectedClients clients;
@@ -31,7 +32,7 @@ final class ClientMemory {
     private long refusedRequests;
 
     ClientMemory(ServerContext context, ConnectedClients clients) {
-        serverLimitBytes = context.settings().guards().memoryLimitBytes();
+        memory = context.memory();
         history = context.history();
         clock = context.clock();
         this.clients = clients;
@@ -43,10 +44,10 @@ final class ClientMemory {
 
     /// Negative above the limit.
     private long freeBytes() {
-        if (serverLimitBytes == 0) {
+        if (memory.ownLimitBytes() == 0) {
             return Long.MAX_VALUE;
         }
-        long limitBytes = Math.min(serverLimitBytes, Long.MAX_VALUE / 2);
+        long limitBytes = Math.min(memory.ownLimitBytes(), Long.MAX_VALUE / 2);
         return limitBytes / SHARE + Math.max(0, limitBytes - history.tree().memoryBytes()) - usedBytes();
     }
 
@@ -93,7 +94,7 @@ final class ClientMemory {
 
     /// Also needed without a request, because the limit shrinks as the tree grows.
     void disconnectHeaviestIfNeeded() {
-        long reserveBytes = serverLimitBytes / RESERVE_SHARE;
+        long reserveBytes = memory.ownLimitBytes() / RESERVE_SHARE;
         if (freeBytes() >= -reserveBytes) {
             return;
         }
@@ -122,6 +123,6 @@ final class ClientMemory {
 
     MemoryUse.Clients use() {
         return new MemoryUse.Clients(
-                usedBytes(), serverLimitBytes == 0 ? 0 : usedBytes() + freeBytes(), refusedRequests);
+                usedBytes(), memory.ownLimitBytes() == 0 ? 0 : usedBytes() + freeBytes(), refusedRequests);
     }
 }

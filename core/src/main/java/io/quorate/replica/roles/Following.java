@@ -155,6 +155,9 @@ public final class Following implements Role {
                 pipeline.onSnapshotReceived();
                 proposals.startAt(tree.zxid());
             }
+            case Event.SnapshotTooLarge(LinkId eventLink, long treeBytes)
+            when link.hasId(eventLink) ->
+                failAndRequireSnapshot(context.memory().onTooLarge(treeBytes));
             case Event.TransferProgress(LinkId eventLink) when link.hasId(eventLink) -> link.onActivity();
             case Event.LinkLost(LinkId eventLink) when link.hasId(eventLink) -> onLinkLost();
             case Event.Tick ignored
@@ -217,6 +220,10 @@ public final class Following implements Role {
         if (failure == null) {
             applyAndAcknowledge();
         }
+        if (failure == null && appliesTxns() && context.memory().exceedsCapacity()) {
+            // Only a snapshot skips the txns with which the tree was too large.
+            failAndRequireSnapshot(context.memory().onTooLarge(history.tree().memoryBytes()));
+        }
         if (handedOverTo != null) {
             return Looking.afterHandOver(context, pipeline, handedOverTo);
         }
@@ -227,6 +234,11 @@ public final class Following implements Role {
                         && proposals.committed().isAtMost(history.tree().zxid())
                 ? Looking.after(context, pipeline, successor)
                 : this;
+    }
+
+    /// False while the tree may still be replaced.
+    private boolean appliesTxns() {
+        return phase.compareTo(syncMode == SyncMode.DIFF ? Phase.SYNCHRONIZATION : Phase.NEW_LEADER_ACKED) >= 0;
     }
 
     private void onLinkLost() {
@@ -242,7 +254,8 @@ public final class Following implements Role {
     /// A leader that rejects this server closes the link and would do so again. The delay prevents a busy loop.
     private Role returnToLooking() {
         if (role.isObserver()) {
-            return Looking.after(context, pipeline, context.observerDelayNanos());
+            long delayNanos = context.observerDelayNanos() + context.memory().retryDelayNanos();
+            return Looking.after(context, pipeline, delayNanos);
         }
         boolean rejected = phase != Phase.CONNECTING && phase.compareTo(Phase.SYNCHRONIZATION) < 0;
         int pauseMillis = rejected ? settings.peers().minRepeatMillis() : 0;

@@ -148,6 +148,9 @@ public final class Replica {
         transitionTo(next);
         context.disk().check();
         context.standing().rollbacks().afterStep(role.isBroadcasting(), announceState);
+        if (context.memory().review(role.isBroadcasting())) {
+            context.standing().publish();
+        }
         if (role.isBroadcasting()) {
             context.standing().announceNews();
             reportRestoreResult();

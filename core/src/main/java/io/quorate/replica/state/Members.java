@@ -31,7 +31,9 @@ public final class Members {
     /// The other servers whose last report said that they are rejoining.
     private final Set<ServerId> rejoining = new TreeSet<>();
 
-    private final Map<ServerId, Long> memoryLimits;
+    private final Map<ServerId, Long> memoryLimits = new TreeMap<>();
+    private Map<ServerId, Long> publishedLimits = Map.of();
+    private long ownLimitBytes;
     private long recoveredEpoch;
     private long birthMillis;
     private long lastBackupMillis;
@@ -45,7 +47,6 @@ public final class Members {
         this.outbox = outbox;
         saved = recovered.roster();
         lastBackupMillis = saved.lastBackupMillis();
-        memoryLimits = new TreeMap<>(saved.memoryLimits());
         // Otherwise an operator has removed or replaced the history on purpose, and has left the roster behind.
         boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
         if (fitsHistory && guards.healsFromPeers()) {
@@ -100,7 +101,11 @@ public final class Members {
     /// Persists the roster if it has changed.
     void save() {
         former.removeIf(server -> membership.configurations().member(server) == null);
-        Roster roster = new Roster(recoveredEpoch, former, memoryLimits, birthMillis, lastBackupMillis, joinedMillis);
+        if (!publishedLimits.equals(memoryLimits)) {
+            publishedLimits = Map.copyOf(memoryLimits);
+        }
+        Map<ServerId, Long> ownLimit = ownLimitBytes == 0 ? Map.of() : Map.of(self, ownLimitBytes);
+        Roster roster = new Roster(recoveredEpoch, former, ownLimit, birthMillis, lastBackupMillis, joinedMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
@@ -137,7 +142,8 @@ public final class Members {
                 isRejoining && guards.healsFromPeers(),
                 recoveredEpoch,
                 showsBirth ? birthMillis : 0,
-                guards.memoryLimitBytes(),
+                // A leader of release 0.3.0 would apply an observer's limit.
+                membership.isObserver() ? 0 : ownLimitBytes,
                 lastBackupMillis,
                 List.copyOf(former));
     }
@@ -156,8 +162,17 @@ public final class Members {
         return Collections.unmodifiableSet(rejoining);
     }
 
-    /// The memory limit of each other server that has reported one, whether or not it is a member.
-    public Map<ServerId, Long> memoryLimits() {
+    /// The memory limit of each other server that has reported one since this server's start. They are not saved, so
+    /// that a restart lifts the limit of a server that is gone.
+    Map<ServerId, Long> memoryLimits() {
+        return publishedLimits;
+    }
+
+    Map<ServerId, Long> savedMemoryLimits() {
         return saved.memoryLimits();
+    }
+
+    void setMemoryLimit(long bytes) {
+        ownLimitBytes = bytes;
     }
 }

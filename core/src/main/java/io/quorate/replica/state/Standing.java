@@ -201,7 +201,7 @@ public final class Standing {
 
     /// Call after the marker is saved: the next start ignores a roster that does not fit the history of a voting
     /// server.
-    private void publish() {
+    public void publish() {
         members.save();
         updateRight();
     }

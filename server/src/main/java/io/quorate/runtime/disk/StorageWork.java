@@ -9,6 +9,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.EpochAdoption;
 import io.quorate.storage.directory.MissingZxidException;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.RejoinMarker;
@@ -121,7 +122,11 @@ public final class StorageWork {
         for (Effect.StorageCommand command : commands) {
             if (command instanceof Effect.Append(LoggedTxn txn)) {
                 unflushed = true;
-                if (directory.log().add(txn)) {
+                boolean isFull = directory.log().add(txn);
+                if (EpochAdoption.isNeeded(directory, txn.zxid().epoch())) {
+                    EpochAdoption.around(directory, txn.zxid().epoch(), this::flush);
+                    unflushed = false;
+                } else if (isFull) {
                     // Report each flush: the replica considers the disk stalled if it reports no progress.
                     flush();
                     unflushed = false;
@@ -147,7 +152,10 @@ public final class StorageWork {
         switch (command) {
             case Effect.Append(LoggedTxn txn) -> directory.log().append(txn);
             case Effect.SaveEpochs(long accepted, long current) -> {
-                directory.epochs().save(accepted, current);
+                // The replica does not know of an EpochAdoption.
+                directory
+                        .epochs()
+                        .save(accepted, Math.max(current, directory.epochs().current()));
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations(Configurations configurations) ->

@@ -6,6 +6,7 @@ import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
+import io.quorate.storage.directory.SnapshotInstallation.OldFiles;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.TxnLog;
 import io.quorate.storage.snapshot.SnapshotExport;
@@ -64,6 +65,9 @@ public final class DataDirectory implements Closeable {
     /// Not null while unusable files are in place.
     private volatile @Nullable Damage damage;
 
+    /// The disk for loading, truncating and installing.
+    private Disk rewriteDisk;
+
     private boolean declaredNew;
     private boolean checksCompleteness;
 
@@ -72,6 +76,7 @@ public final class DataDirectory implements Closeable {
 
     private DataDirectory(Disk disk, Path dataDir, Path logDir, StorageSettings settings) {
         this.disk = disk;
+        this.rewriteDisk = disk;
         this.snapshotDirectory = dataDir.resolve(VERSION_DIRECTORY);
         this.logDirectory = logDir.resolve(VERSION_DIRECTORY);
         this.initializeFiles = new InitializeFiles(disk, List.of(dataDir, logDir));
@@ -114,16 +119,18 @@ public final class DataDirectory implements Closeable {
             finish(new SetAside(this, settingAside.getAsInt()));
         }
         try {
-            SnapshotInstallation.finish(this);
+            SnapshotInstallation.finishInterrupted(this);
         } catch (StorageFailure failure) {
             if (!failure.isDamage()) {
                 throw failure;
             }
             damagedInstallation = failure;
         }
-        for (String name : disk.list(snapshotDirectory)) {
-            if (name.startsWith(UNFINISHED_PREFIX)) {
-                disk.delete(snapshotDirectory.resolve(name));
+        for (Path directory : directories()) {
+            for (String name : disk.list(directory)) {
+                if (name.startsWith(UNFINISHED_PREFIX)) {
+                    disk.delete(directory.resolve(name));
+                }
             }
         }
     }
@@ -292,6 +299,11 @@ public final class DataDirectory implements Closeable {
         return lostWrites;
     }
 
+    /// @param listener runs after each disk operation of a truncation, an installation or a load; must not block
+    public void reportProgressTo(Runnable listener) {
+        rewriteDisk = new ProgressDisk(disk, listener);
+    }
+
     public TxnLog log() {
         return log;
     }
@@ -341,23 +353,29 @@ public final class DataDirectory implements Closeable {
     /// Replaces all snapshots and logs with a snapshot of `source`, durably. The files of a superseded history,
     /// and those with {@link LostWrites}, are kept, as by {@link #replaceState}.
     public void installSnapshot(SnapshotSource source) {
-        install(source, lostWrites.takeKeptBy(source.zxid()) || rejoinMarker() == RejoinMarker.SUPERSEDED);
+        boolean isKept = lostWrites.takeKeptBy(source.zxid()) || rejoinMarker() == RejoinMarker.SUPERSEDED;
+        install(source, isKept ? OldFiles.KEPT : OldFiles.DELETED);
     }
 
     /// Like {@link #installSnapshot}, but renames the old files instead of deleting them; see
     /// {@link SnapshotInstallation}.
     public void replaceState(SnapshotSource source) {
-        install(source, true);
+        install(source, OldFiles.KEPT);
     }
 
-    private void install(SnapshotSource source, boolean keepsOld) {
+    private void install(SnapshotSource source, OldFiles oldFiles) {
         checkNotDamaged();
         log.stop();
+        EpochAdoption.around(this, source.zxid().epoch(), () -> replaceFiles(source, oldFiles));
+    }
+
+    private void replaceFiles(SnapshotSource source, OldFiles oldFiles) {
         try {
-            SnapshotInstallation.prepare(this, source, keepsOld);
+            SnapshotInstallation installation = new SnapshotInstallation(this, snapshotAt(source.zxid()), oldFiles);
+            Path written = installation.write(source);
             synchronized (renameLock) {
                 historyRewrites++;
-                SnapshotInstallation.finish(this);
+                installation.install(written);
                 continueAfter(source.zxid());
             }
         } catch (IOException failure) {
@@ -470,6 +488,10 @@ public final class DataDirectory implements Closeable {
 
     Disk disk() {
         return disk;
+    }
+
+    Disk rewriteDisk() {
+        return rewriteDisk;
     }
 
     Path snapshotDirectory() {

@@ -41,7 +41,7 @@ final class Recovery<T extends SnapshotSource> {
     private final boolean isRejoining;
 
     Recovery(DataDirectory data, TreeLoader<T> loader) {
-        this.disk = data.disk();
+        this.disk = data.rewriteDisk();
         this.snapshotDirectory = data.snapshotDirectory();
         this.logDirectory = data.logDirectory();
         this.settings = data.settings();

@@ -7,39 +7,72 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
-import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Replaces all snapshots and logs with a snapshot from a leader or an operator.
 ///
 /// No old file may remain: the last txns of the old history may be uncommitted, and a log that continues after
-/// them would look complete. The commit point is a rename. Once `installing-snapshot.Z` is durable, this
-/// process or the next start completes the installation. All later steps are idempotent.
+/// them would look complete. And ZooKeeper may start after a crash at any step. It loads the newest snapshot and all
+/// txns after it, and completes nothing. Hence this order, with each step durable before the next:
 ///
-/// 1. write `unfinished-installation`, sync it, rename it to `installing-snapshot.Z`, sync the
-/// directory;
-/// 2. delete all log files and snapshots, sync both directories;
-/// 3. rename it to `snapshot.Z`, sync the directory.
+/// 1. write `unfinished-installation`;
+/// 2. remove the txns after Z from the log, newest first, as a truncation does;
+/// 3. create the marker `unfinished-installation.Z`;
+/// 4. rename the snapshot to `snapshot.Z`. Once that is the newest snapshot, it is the server's state;
+/// 5. delete all log files and the other snapshots, and then the marker. The next start repeats this step.
 ///
-/// A state that an operator replaces was committed and may be needed again, so it is kept: step 1 uses the name
-/// `replacing-snapshot.Z`, and step 2 gives the old files the prefix `replaced-Z-` instead of deleting them.
+/// A state that an operator replaces was committed and may be needed again, so it is kept: the marker is
+/// `unfinished-replacement.Z`, and the old files get the prefix `replaced-Z-` instead of being deleted.
 public final class SnapshotInstallation {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstallation.class);
 
-    private static final String FROM_LEADER = "installing-" + SnapshotFile.PREFIX;
-    private static final String FROM_OPERATOR = "replacing-" + SnapshotFile.PREFIX;
+    private static final String UNFINISHED = DataDirectory.UNFINISHED_PREFIX + "installation";
     private static final String REPLACED = "replaced-";
 
-    private SnapshotInstallation() {}
+    /// What happens to the old files.
+    enum OldFiles {
+        DELETED("installation.", "installing-"),
+        KEPT("replacement.", "replacing-");
 
-    /// Whether `name` is a snapshot whose installation is not complete.
+        private final String markerPrefix;
+
+        /// Releases up to 0.3.0 give the new snapshot this prefix while they remove the old files.
+        private final String earlierPrefix;
+
+        OldFiles(String marker, String earlier) {
+            markerPrefix = DataDirectory.UNFINISHED_PREFIX + marker;
+            earlierPrefix = earlier + SnapshotFile.PREFIX;
+        }
+    }
+
+    private final DataDirectory data;
+    private final Disk disk;
+    private final Path directory;
+    private final OldFiles oldFiles;
+    private final SnapshotFile snapshot;
+    private final Path marker;
+
+    /// @param like has the zxid and the compression of the new snapshot
+    SnapshotInstallation(DataDirectory data, SnapshotFile like, OldFiles oldFiles) {
+        this.data = data;
+        this.oldFiles = oldFiles;
+        disk = data.rewriteDisk();
+        directory = data.snapshotDirectory();
+        snapshot = SnapshotFile.named(directory, like.zxid(), like.compression());
+        marker = SnapshotFile.named(directory, oldFiles.markerPrefix, like.zxid(), like.compression())
+                .path();
+    }
+
+    /// Whether `name` is a snapshot whose installation an earlier release has not completed.
     public static boolean isInProgress(String name) {
-        return name.startsWith(FROM_LEADER) || name.startsWith(FROM_OPERATOR);
+        return name.startsWith(OldFiles.DELETED.earlierPrefix) || name.startsWith(OldFiles.KEPT.earlierPrefix);
     }
 
     /// Whether `name` is an old file that was kept when an operator replaced the state.
@@ -47,80 +80,137 @@ public final class SnapshotInstallation {
         return name.startsWith(REPLACED);
     }
 
-    /// Step 1.
+    /// Step 1. Changes nothing that a start reads.
     ///
-    /// @param keepsOld whether to rename the old files instead of deleting them
-    static void prepare(DataDirectory data, SnapshotSource source, boolean keepsOld) throws IOException {
-        Disk disk = data.disk();
-        Path directory = data.snapshotDirectory();
-        Path unfinished = directory.resolve(DataDirectory.UNFINISHED_PREFIX + "installation");
-        SnapshotForm form = data.settings().snapshots();
-        SnapshotFile.write(disk, unfinished, source, form);
-        disk.rename(
-                unfinished,
-                SnapshotFile.named(directory, keepsOld ? FROM_OPERATOR : FROM_LEADER, source.zxid(), form.compression())
-                        .path());
-        disk.syncDirectory(directory);
+    /// @return the file for {@link #install}
+    Path write(SnapshotSource source) throws IOException {
+        SnapshotFile written = new SnapshotFile(snapshot.zxid(), directory.resolve(UNFINISHED), snapshot.compression());
+        SnapshotFile.write(disk, written.path(), source, data.settings().snapshots());
+        checkReadable(data, written);
+        return written.path();
     }
 
-    /// Steps 2 and 3, if step 1 is complete.
-    static void finish(DataDirectory data) throws IOException {
-        for (String name : data.disk().list(data.snapshotDirectory())) {
-            SnapshotFile fromLeader = SnapshotFile.of(data.snapshotDirectory(), FROM_LEADER, name);
-            if (fromLeader != null) {
-                finish(data, fromLeader, data.disk()::delete);
-            }
-            SnapshotFile fromOperator = SnapshotFile.of(data.snapshotDirectory(), FROM_OPERATOR, name);
-            if (fromOperator != null) {
-                String prefix = REPLACED + Long.toHexString(fromOperator.zxid().value()) + "-";
-                finish(
-                        data,
-                        fromOperator,
-                        old -> data.disk().rename(old, old.resolveSibling(prefix + old.getFileName())));
-                LOG.info("The previous files are kept; their names begin with {}", prefix);
-            }
-        }
-    }
-
-    /// Deletes or renames a file of the old history.
-    private interface Removal {
-        void remove(Path old) throws IOException;
-    }
-
-    private static void finish(DataDirectory data, SnapshotFile installing, Removal removal) throws IOException {
-        Disk disk = data.disk();
-        Zxid zxid = installing.zxid();
-        checkReadable(data, installing);
+    /// Steps 2 to 5.
+    void install(Path written) throws IOException {
         data.historyEnd().clear();
-        // A process that was killed in step 1 may have renamed the file without syncing the directory.
-        disk.syncDirectory(data.snapshotDirectory());
-        for (LogFile file : LogFile.in(disk, data.logDirectory())) {
-            removeUnlessPurged(removal, file.path());
+        removeTxnsAfterSnapshot();
+        disk.create(marker).close();
+        disk.syncDirectory(directory);
+        disk.rename(written, snapshot.path());
+        removeOldFiles();
+    }
+
+    /// Completes an installation that a crash has interrupted, if the new snapshot is already the server's state.
+    static void finishInterrupted(DataDirectory data) throws IOException {
+        Path directory = data.snapshotDirectory();
+        for (OldFiles oldFiles : OldFiles.values()) {
+            for (String name : data.disk().list(directory)) {
+                SnapshotFile earlier = SnapshotFile.of(directory, oldFiles.earlierPrefix, name);
+                if (earlier != null) {
+                    checkReadable(data, earlier);
+                    // The rename to this name may not be durable yet.
+                    data.disk().syncDirectory(directory);
+                    new SnapshotInstallation(data, earlier, oldFiles).install(earlier.path());
+                }
+                SnapshotFile marker = SnapshotFile.of(directory, oldFiles.markerPrefix, name);
+                if (marker != null && data.disk().exists(marker.path())) {
+                    new SnapshotInstallation(data, marker, oldFiles).resume();
+                }
+            }
         }
-        for (SnapshotFile snapshot : SnapshotFile.in(disk, data.snapshotDirectory())) {
-            removeUnlessPurged(removal, snapshot.path());
+    }
+
+    /// The marker alone proves nothing: ZooKeeper may have continued on these files since the crash.
+    private void resume() throws IOException {
+        List<LogFile> logs = LogFile.in(disk, data.logDirectory());
+        if (disk.exists(snapshot.path())
+                && SnapshotFile.in(disk, directory).getFirst().zxid().equals(snapshot.zxid())
+                && (logs.isEmpty() || !hasTxnsAfterSnapshot(logs.getLast()))) {
+            checkReadable(data, snapshot);
+            removeOldFiles();
+        }
+    }
+
+    private void removeTxnsAfterSnapshot() throws IOException {
+        if (data.log().durable().isAfter(Zxid.ZERO) && data.log().durable().isAtMost(snapshot.zxid())) {
+            // The usual case: the server is behind.
+            return;
+        }
+        for (LogFile log : LogFile.in(disk, data.logDirectory()).reversed()) {
+            if (!hasTxnsAfterSnapshot(log)) {
+                return;
+            }
+            if (oldFiles == OldFiles.DELETED && log.first().isAtMost(snapshot.zxid())) {
+                new Truncation(data, snapshot.zxid()).truncateFile(log);
+                return;
+            }
+            remove(log.path());
+            disk.syncDirectory(data.logDirectory());
+        }
+    }
+
+    private boolean hasTxnsAfterSnapshot(LogFile log) throws IOException {
+        if (log.first().isAfter(snapshot.zxid())) {
+            return true;
+        }
+        try (LogReader reader = LogReader.open(disk, log, data.settings().maxRecordBytes())) {
+            for (LogReader.Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                if (entry.zxid().isAfter(snapshot.zxid())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException ignored) {
+            // An external purge has deleted the file.
+            return false;
+        } catch (IOException failure) {
+            if (!Diagnosis.isReadError(failure)) {
+                throw failure;
+            }
+            // A snapshot must be able to replace a log on a bad sector.
+            return false;
+        }
+    }
+
+    private void removeOldFiles() throws IOException {
+        disk.syncDirectory(directory);
+        for (SnapshotFile old : SnapshotFile.in(disk, directory)) {
+            if (!old.equals(snapshot)) {
+                remove(old.path());
+            }
+        }
+        // No old snapshot may outlast its log.
+        disk.syncDirectory(directory);
+        for (LogFile file : LogFile.in(disk, data.logDirectory())) {
+            remove(file.path());
         }
         disk.syncDirectory(data.logDirectory());
-        disk.syncDirectory(data.snapshotDirectory());
-        disk.rename(
-                installing.path(),
-                SnapshotFile.named(data.snapshotDirectory(), zxid, installing.compression())
-                        .path());
-        disk.syncDirectory(data.snapshotDirectory());
-        LOG.info("Installed the snapshot at {}, replacing all older state", zxid);
+        disk.delete(marker);
+        disk.syncDirectory(directory);
+        if (oldFiles == OldFiles.KEPT) {
+            LOG.info("The previous files are kept; their names begin with {}", keptPrefix());
+        }
+        LOG.info("Installed the snapshot at {}, replacing all older state", snapshot.zxid());
     }
 
-    private static void removeUnlessPurged(Removal removal, Path old) throws IOException {
+    private void remove(Path old) throws IOException {
         try {
-            removal.remove(old);
+            switch (oldFiles) {
+                case DELETED -> disk.delete(old);
+                case KEPT -> disk.rename(old, old.resolveSibling(keptPrefix() + old.getFileName()));
+            }
         } catch (NoSuchFileException ignored) {
             // An external purge has already deleted the file.
         }
     }
 
+    private String keptPrefix() {
+        return REPLACED + Long.toHexString(snapshot.zxid().value()) + "-";
+    }
+
     private static void checkReadable(DataDirectory data, SnapshotFile installing) {
         try {
-            installing.verify(data.disk(), data.settings().maxRecordBytes());
+            installing.verify(data.rewriteDisk(), data.settings().maxRecordBytes());
         } catch (MalformedException malformed) {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA, "the snapshot " + installing + " is damaged: " + malformed.getMessage());

@@ -3,6 +3,7 @@ package io.quorate.storage.directory;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogReader.Entry;
@@ -26,7 +27,7 @@ final class Truncation {
     private final Zxid zxid;
 
     Truncation(DataDirectory data, Zxid zxid) {
-        this.disk = data.disk();
+        this.disk = data.rewriteDisk();
         this.snapshotDirectory = data.snapshotDirectory();
         this.logDirectory = data.logDirectory();
         this.settings = data.settings();
@@ -46,7 +47,12 @@ final class Truncation {
             throw new MissingZxidException(zxid, "no readable snapshot in " + snapshotDirectory + " is that old");
         }
         ZxidSearch search = new ZxidSearch(base.equals(zxid));
-        new LogReplayer(disk, LogFile.in(disk, logDirectory), settings.maxRecordBytes(), base, search).replay();
+        try {
+            new LogReplayer(disk, LogFile.in(disk, logDirectory), settings.maxRecordBytes(), base, search).replay();
+        } catch (StorageFailure gap) {
+            // ZooKeeper, and an interrupted installation, leave snapshots from which the log does not continue.
+            throw new MissingZxidException(zxid, String.valueOf(gap.getMessage()));
+        }
         if (!search.found) {
             throw new MissingZxidException(zxid, "it is not in the log after the snapshot at " + base);
         }
@@ -89,7 +95,8 @@ final class Truncation {
         return file.startsWith(logDirectory) ? logDirectory : snapshotDirectory;
     }
 
-    private void truncateFile(LogFile file) throws IOException {
+    /// Removes the txns after the zxid from `file`, durably.
+    void truncateFile(LogFile file) throws IOException {
         long end;
         try (LogReader reader = LogReader.open(disk, file, settings.maxRecordBytes())) {
             end = reader.validBytes();

@@ -18,10 +18,15 @@ import org.jspecify.annotations.Nullable;
 /// Appends txns to the log. For the storage thread only.
 ///
 /// The first flush after a start, a roll or a truncation creates a new file, so a file of an earlier process is
-/// never appended to. The first disk failure is permanent: all later calls fail too.
+/// never appended to. A file gets its name only after that flush, because ZooKeeper does not start on a log without
+/// a header. The first disk failure is permanent: all later calls fail too.
 public final class TxnLog {
     /// ZooKeeper extends a file when fewer bytes than this remain.
     private static final int MIN_FREE_BYTES = 4096;
+
+    /// The name of a file before its first flush. It is always the same, as earlier releases do not delete it from a
+    /// separate `dataLogDir`.
+    private static final String UNFINISHED = "unfinished-log";
 
     private static final int INITIAL_BUFFER_BYTES = 4 * 1024;
 
@@ -128,9 +133,11 @@ public final class TxnLog {
         try {
             Disk.Output output = file;
             if (output == null) {
-                output = createFile(first);
+                LogFile newFile = LogFile.named(directory, first);
+                output = createFile(newFile);
                 write(output);
                 sync(output);
+                disk.rename(directory.resolve(UNFINISHED), newFile.path());
                 // The records of a new file are durable only once its directory entry is.
                 syncDirectory();
             } else {
@@ -214,16 +221,16 @@ public final class TxnLog {
         return failure != null;
     }
 
-    private Disk.Output createFile(Zxid first) throws IOException {
-        LogFile newFile = LogFile.named(directory, first);
+    private Disk.Output createFile(LogFile newFile) throws IOException {
         filePath = newFile.path();
         if (precondition != null) {
             precondition.establish();
             precondition = null;
         }
-        Invariant.check(!disk.exists(newFile.path()), "%s exists although %s is new", newFile, first);
+        Invariant.check(!disk.exists(newFile.path()), "%s exists although %s is new", newFile, newFile.first());
         boolean isSyncedAndExtended = settings.forceSync() && settings.preallocBytes() > 0;
-        Disk.Output output = isSyncedAndExtended ? disk.createLog(newFile.path()) : disk.create(newFile.path());
+        Path unfinished = directory.resolve(UNFINISHED);
+        Disk.Output output = isSyncedAndExtended ? disk.createLog(unfinished) : disk.create(unfinished);
         file = output;
         JuteWriter header = new JuteWriter(LogFile.HEADER_BYTES);
         header.writeInt(LogFile.MAGIC);

@@ -157,10 +157,19 @@ final class DurabilityModel {
             }
             case Effect.TruncateLog(Zxid zxid) ->
                 List.of(indexOf(durable, zxid) >= 0 ? new AllowedHistory(durable, zxid) : acknowledged);
-            case Effect.InstallSnapshot(Tree tree) -> List.of(acknowledged, only(tree));
+            case Effect.InstallSnapshot(Tree tree) -> List.of(withoutTxnsAfter(tree.zxid()), only(tree));
             case Effect.ReplaceState(Tree tree) -> List.of(acknowledged, only(tree));
             case null, default -> List.of(acknowledged);
         };
+    }
+
+    /// An installation first removes the txns after its snapshot, newest first.
+    private AllowedHistory withoutTxnsAfter(Zxid zxid) {
+        Zxid kept = durable.getFirst().zxid();
+        for (Point point : durable) {
+            kept = point.zxid().isAtMost(zxid) ? point.zxid() : kept;
+        }
+        return new AllowedHistory(durable, kept);
     }
 
     private static AllowedHistory only(Tree tree) {

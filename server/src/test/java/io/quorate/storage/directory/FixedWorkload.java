@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.Effect;
+import io.quorate.runtime.disk.StorageWork;
+import io.quorate.storage.Disk;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import io.quorate.tree.Tree;
@@ -13,15 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A fixed workload with every storage operation. It tracks what was acknowledged, and checks that recovery
 /// finds it.
 final class FixedWorkload {
-    private static final Path DATA = Path.of("/data");
-    private static final Path LOGS = Path.of("/logs");
-    private static final StorageSettings SETTINGS =
-            new StorageSettings(4096, 6000, true, 5, 1 << 16, true, true, false);
+    static final Path DATA = Path.of("/data");
+    static final Path LOGS = Path.of("/logs");
+    static final StorageSettings SETTINGS = new StorageSettings(4096, 6000, true, 5, 1 << 16, true, true, false);
 
     /// The histories that recovery may find: any prefix of `txns` that reaches `atLeast`.
     private record AllowedHistory(List<LoggedTxn> txns, Zxid atLeast) {
@@ -39,7 +42,9 @@ final class FixedWorkload {
     private static final LoggedTxn OTHER_HISTORYS_FIRST_TXN =
             Txns.create(Zxid.of(1, 1), "/t" + Zxid.of(1, 1), "another's");
 
-    private final FaultyDisk disk = new FaultyDisk();
+    private final Disk disk;
+    private final Path dataDir;
+    private final Path logDir;
     private AllowedHistory history = new AllowedHistory(List.of(), Zxid.ZERO);
     private @Nullable AllowedHistory alternative;
     private long acceptedAcknowledged;
@@ -48,8 +53,19 @@ final class FixedWorkload {
     private long currentTried;
     private @Nullable DataDirectory data;
 
+    FixedWorkload() {
+        this(new FaultyDisk(), DATA, LOGS);
+    }
+
+    FixedWorkload(Disk disk, Path dataDir, Path logDir) {
+        this.disk = disk;
+        this.dataDir = dataDir;
+        this.logDir = logDir;
+    }
+
+    /// Only for a workload on such a disk.
     FaultyDisk disk() {
-        return disk;
+        return (FaultyDisk) disk;
     }
 
     /// Runs the whole workload.
@@ -74,19 +90,31 @@ final class FixedWorkload {
         append(2, 15, 16, "");
         truncate(Zxid.of(2, 14));
         saveEpochs(3, 2);
-        install(otherHistory());
+        install(otherHistory(), data()::installSnapshot);
         saveEpochs(3, 3);
         append(3, 8, 10, "after".repeat(400));
         takeSnapshot();
         append(3, 11, 12, "");
         takeSnapshot();
         data().purge(1);
-        append(3, 13, 13, "end");
+        append(3, 13, 15, "uncommitted");
+        takeSnapshot();
+        append(3, 16, 16, "");
+        saveEpochs(6, 3);
+        install(history.upTo(Zxid.of(3, 13)), data()::installSnapshot);
+        append(4, 1, 2, "of a DIFF");
+        append(5, 1, 1, "of a DIFF");
+        saveEpochs(7, 6);
+        List<LoggedTxn> restored = new ArrayList<>(otherHistory());
+        restored.add(Txns.at(7, 1));
+        install(restored, data()::replaceState);
+        saveEpochs(7, 7);
+        append(7, 2, 2, "end");
     }
 
     /// Opens the directory and recovers.
     RecoveredState<Tree> start() {
-        DataDirectory opened = DataDirectory.open(disk, DATA, LOGS, SETTINGS);
+        DataDirectory opened = DataDirectory.open(disk, dataDir, logDir, SETTINGS);
         data = opened;
         return TestTrees.recover(opened);
     }
@@ -95,7 +123,7 @@ final class FixedWorkload {
     /// durable.
     void checkStart(String situation) {
         Zxid found = checkRecovered(situation, start());
-        disk.crash(new Random(1), Unsynced.LOST);
+        disk().crash(new Random(1), Unsynced.LOST);
         RecoveredState<Tree> again = start();
         assertThat(again.lastLogged()).as(situation + ", started twice").isEqualTo(found);
         checkRecovered(situation + ", started twice", again);
@@ -105,25 +133,20 @@ final class FixedWorkload {
         epochs.save(Math.max(epochs.accepted(), next.epoch()), Math.max(epochs.current(), next.epoch()));
         data().log().append(Txns.at(next));
         data().log().flush();
-        disk.crash(new Random(2), Unsynced.LOST);
+        disk().crash(new Random(2), Unsynced.LOST);
         assertThat(start().lastLogged()).as(situation + ", continued").isEqualTo(next);
     }
 
     private Zxid checkRecovered(String situation, RecoveredState<Tree> loaded) {
         Zxid last = loaded.lastLogged();
-        AllowedHistory other = alternative;
-        AllowedHistory found = history.includes(last) || other == null ? history : other;
-        assertThat(found.includes(last))
-                .as("%s: found %s, expected from %s on", situation, last, found.atLeast)
-                .isTrue();
+        AllowedHistory found = historyEndingAt(situation, last);
         Tree expected = TestTrees.after(found.upTo(last));
         assertThat(loaded.state().zxid()).as(situation).isEqualTo(last);
         assertThat(loaded.state().digest()).as(situation).isEqualTo(expected.digest());
         assertThat(loaded.state().znodeCount()).as(situation).isEqualTo(expected.znodeCount());
         checkRecent(situation, loaded, found.upTo(last));
         EpochFiles epochs = data().epochs();
-        assertThat(epochs.accepted()).as(situation).isBetween(acceptedAcknowledged, acceptedTried);
-        assertThat(epochs.current()).as(situation).isBetween(currentAcknowledged, Math.max(currentTried, last.epoch()));
+        checkEpochs(situation, last, epochs.accepted(), epochs.current());
         // The recovered epochs must survive from now on.
         acceptedAcknowledged = epochs.accepted();
         currentAcknowledged = epochs.current();
@@ -131,13 +154,34 @@ final class FixedWorkload {
         return last;
     }
 
+    /// The tree of a history that ends at `last`. Fails if that history lacks an acknowledged txn.
+    Tree treeAt(String situation, Zxid last) {
+        return TestTrees.after(historyEndingAt(situation, last).upTo(last));
+    }
+
+    private AllowedHistory historyEndingAt(String situation, Zxid last) {
+        AllowedHistory other = alternative;
+        AllowedHistory found = history.includes(last) || other == null ? history : other;
+        assertThat(found.includes(last))
+                .as("%s: found %s, expected from %s on", situation, last, found.atLeast)
+                .isTrue();
+        return found;
+    }
+
+    /// Fails if an acknowledged epoch is lost, or one is adopted without its history.
+    void checkEpochs(String situation, Zxid last, long accepted, long current) {
+        assertThat(accepted).as(situation).isBetween(acceptedAcknowledged, acceptedTried);
+        assertThat(current).as(situation).isBetween(currentAcknowledged, Math.max(currentTried, last.epoch()));
+    }
+
     private void checkNames(String situation, AllowedHistory found) {
-        for (String name : names(DATA)) {
-            assertThat(name).as(situation).matches("snapshot\\.[0-9a-f]+|(accepted|current)Epoch");
+        for (String name : names(dataDir)) {
+            assertThat(name).as(situation).matches("(replaced-\\w+-)?snapshot\\.[0-9a-f]+|(accepted|current)Epoch");
         }
+        assertThat(names(logDir)).as(situation).allMatch(name -> name.matches("(replaced-\\w+-)?log\\.\\w+"));
         if (found.txns.contains(OTHER_HISTORYS_FIRST_TXN)) {
             // No file of the history that the leader's snapshot replaced is left.
-            assertThat(names(LOGS)).as(situation).noneMatch(name -> name.matches("log\\.[12].*"));
+            assertThat(names(logDir)).as(situation).noneMatch(name -> name.matches("log\\.[12].*"));
         }
     }
 
@@ -160,14 +204,16 @@ final class FixedWorkload {
 
     private void append(long epoch, long from, long to, String content) {
         List<LoggedTxn> longer = new ArrayList<>(history.txns);
+        List<Effect.Append> commands = new ArrayList<>();
         for (long counter = from; counter <= to; counter++) {
             Zxid zxid = Zxid.of(epoch, counter);
             LoggedTxn txn = Txns.create(zxid, "/t" + zxid, content);
             longer.add(txn);
-            data().log().append(txn);
+            commands.add(new Effect.Append(txn));
         }
         history = new AllowedHistory(longer, history.atLeast);
-        history = new AllowedHistory(longer, data().log().flush());
+        new StorageWork(data(), null, _ -> {}, _ -> {}).execute(commands);
+        history = new AllowedHistory(longer, data().log().durable());
     }
 
     private void takeSnapshot() {
@@ -186,10 +232,14 @@ final class FixedWorkload {
         assertThat(TestTrees.recover(data()).lastLogged()).isEqualTo(zxid);
     }
 
-    private void install(List<LoggedTxn> txns) {
+    private void install(List<LoggedTxn> txns, Consumer<Tree> installation) {
         AllowedHistory installed = new AllowedHistory(txns, txns.getLast().zxid());
         alternative = installed;
-        data().installSnapshot(TestTrees.after(txns));
+        if (history.atLeast.isAfter(installed.atLeast)) {
+            // The txns after the snapshot go first, as in a truncation.
+            history = new AllowedHistory(history.txns, installed.atLeast);
+        }
+        installation.accept(TestTrees.after(txns));
         history = installed;
         alternative = null;
     }
@@ -215,7 +265,7 @@ final class FixedWorkload {
         return txns;
     }
 
-    private DataDirectory data() {
+    DataDirectory data() {
         return Objects.requireNonNull(data, "not started");
     }
 }

@@ -94,6 +94,19 @@ class HistoryChangesTest {
                 .withMessageContaining("no readable snapshot");
     }
 
+    /// ZooKeeper keeps its old files when it gets a snapshot. The leader sends one after a refusal.
+    @Test
+    void truncationIntoFilesFromBeforeAGapIsRefused() {
+        writeThreeFiles();
+        directory.snapshot();
+        directory.append(2, 4, 5);
+        directory.delete("log.200000001");
+        assertThatExceptionOfType(MissingZxidException.class)
+                .isThrownBy(() -> directory.truncate(Zxid.of(1, 6)))
+                .withMessageContaining("txns are missing");
+        assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(2, 5));
+    }
+
     @Test
     void truncationDeletesNewerSnapshots() throws Exception {
         writeThreeFiles();

@@ -194,14 +194,24 @@ final class DiskChecker {
         }
         TxnHistory before = history;
         for (Command order : pendingCommands) {
-            boolean half =
-                    order instanceof Command.Truncate(TxnHistory end) && before.contains(found) && found.contains(end);
-            if (half || found == order.after()) {
+            if (mayLeavePartly(order, before, found) || found == order.after()) {
                 return true;
             }
             before = order.after();
         }
         return false;
+    }
+
+    /// A truncation and an installation remove the txns after their zxid, newest first.
+    private static boolean mayLeavePartly(Command order, TxnHistory before, TxnHistory found) {
+        if (!(order instanceof Command.Truncate || order instanceof Command.Install) || !before.contains(found)) {
+            return false;
+        }
+        TxnHistory kept = before;
+        while (kept.zxid().isAfter(order.after().zxid())) {
+            kept = kept.previous();
+        }
+        return found.contains(kept);
     }
 
     /// Whether a crash and a flipped bit may leave this history. A corrupt last txn looks like a torn write;
@@ -230,12 +240,12 @@ final class DiskChecker {
                     nowAccepted = a;
                     nowCurrent = c;
                 }
-                case Command.Truncate(TxnHistory end) -> {
-                    boolean half = before.contains(found) && found.contains(end);
+                case Command.Truncate _, Command.Install _ -> {
+                    boolean half = mayLeavePartly(order, before, found);
                     possible |= half && accepted == nowAccepted && fits(found, current, nowCurrent);
                 }
-                case Command.Append _, Command.Install _ -> {
-                    // These are atomic.
+                case Command.Append _ -> {
+                    // It is atomic.
                 }
             }
             before = order.after();

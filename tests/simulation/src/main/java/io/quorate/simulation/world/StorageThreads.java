@@ -235,5 +235,8 @@ final class StorageThreads {
         batch = List.of();
         waiting.clear();
         snapshots.clear();
+        if (directory != null) {
+            WayBack.check(world, process.machine());
+        }
     }
 }

@@ -72,11 +72,31 @@ final class StalledDiskTest {
     }
 
     @Test
-    void aStandaloneServerStopsServingAndKeepsItsSessions() {
+    void aStandaloneServerReportsTheStallAndGoesOnAnsweringReads() {
+        ensemble = new TestEnsemble(1, new Random(1));
+        startWithClientAt(1);
+        TestClient reader = ensemble.connectedClient("reader", 1);
+
+        stallAndWrite(1);
+        ensemble.run(10_000);
+
+        assertThat(ensemble.server(1).running().isDiskStalled()).isTrue();
+        int xid = reader.exists("/");
+        ensemble.run(SLACK_MILLIS);
+        assertThat(reader.replyTo(xid)).isPresent();
+        resume();
+        assertThat(reader.connects).isEqualTo(1);
+    }
+
+    /// Back-pressure would soon keep the pings from it, and it would expire the sessions.
+    @Test
+    void aStandaloneServerWithABacklogStopsServingAndKeepsItsSessions() {
         ensemble = new TestEnsemble(1, new Random(1));
         startWithClientAt(1);
 
         stallAndWrite(1);
+        client.createMany(1000);
+        ensemble.run(SYNC_LIMIT_MILLIS);
         assertThat(ensemble.status(1).serving()).isFalse();
         ensemble.run(10_000);
 
@@ -102,6 +122,45 @@ final class StalledDiskTest {
         assertThat(client.acknowledged).hasSize(40);
         assertThat(ensemble.allServe()).isTrue();
         assertThat(ensemble.status(1).epoch()).isEqualTo(epoch);
+    }
+
+    /// The leader answers no client during a restore, so its followers must not wait for it without end.
+    @Test
+    void aLeaderWhoseDiskHangsInARestoreIsReplaced() {
+        startWithClientAt(1);
+        long leader = ensemble.leaderId();
+
+        restoreOnStuckDisk(leader);
+        ensemble.run(SYNC_LIMIT_MILLIS + SLACK_MILLIS);
+
+        assertThat(ensemble.server(leader).running().isDiskStalled()).isTrue();
+        ensemble.await(() -> ensemble.serves(1) && ensemble.leaderId() != leader, 10);
+        ensemble.stuckDisks.clear();
+        ensemble.awaitAllServing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aSlowInstallationIsNotAStallWhileItMakesProgress(int servers) {
+        ensemble = new TestEnsemble(servers, new Random(1));
+        startWithClientAt(1);
+        TestEnsemble.Server leader = ensemble.server(ensemble.leaderId());
+
+        restoreOnStuckDisk(leader.id.value());
+        for (int i = 0; i < 20; i++) {
+            ensemble.run(SYNC_LIMIT_MILLIS - TestEnsemble.TICK_MILLIS);
+            assertThat(leader.running().isDiskStalled()).isFalse();
+            assertThat(leader.running().status().state()).isEqualTo(ServerState.LEADING);
+            leader.post(new Event.LogFlushed(leader.disk.last()));
+        }
+
+        ensemble.run(SYNC_LIMIT_MILLIS + SLACK_MILLIS);
+        assertThat(leader.running().isDiskStalled()).isTrue();
+    }
+
+    private void restoreOnStuckDisk(long server) {
+        ensemble.stuckDisks.add(server);
+        ensemble.server(server).post(new Event.RestoreRequested(ensemble.tree(server)));
     }
 
     /// After a pause, the tick arrives before the disk's completion.
@@ -131,6 +190,7 @@ final class StalledDiskTest {
 
     private void resume() {
         ensemble.stuckDisks.clear();
+        ensemble.run(SLACK_MILLIS);
         ensemble.awaitAllServing();
         assertThat(ensemble.servers.values())
                 .allMatch(server -> server.running().tree().find("/written") != null);

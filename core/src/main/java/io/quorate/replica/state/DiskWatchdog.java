@@ -7,9 +7,15 @@ import java.util.concurrent.TimeUnit;
 /// so it would otherwise serve increasingly stale data.
 ///
 /// The disk is stalled if a write is pending and nothing completes for `syncLimit`. A slow disk that keeps
-/// completing writes is not stalled, however long its queue is.
+/// completing writes is not stalled, however long its queue is. A truncation or an installation takes time in
+/// proportion to the tree, so storage reports its progress by repeating its last `LogFlushed`.
 public final class DiskWatchdog {
     private static final long IDLE = -1;
+
+    /// Both are below the backlog at which the server stops taking requests, and with them pings.
+    private static final int MAX_LONE_BACKLOG_TXNS = 1000;
+
+    private static final int MAX_LONE_BACKLOG_BYTES = 2 << 20;
 
     private final Settings settings;
     private final History history;
@@ -31,7 +37,7 @@ public final class DiskWatchdog {
 
     /// Call after time has advanced, and after a storage command was issued or has completed.
     public void check() {
-        long current = history.isIdle() || history.isRewriting() ? IDLE : history.completions();
+        long current = history.isIdle() ? IDLE : history.completions();
         if (current == IDLE || current != completions) {
             completions = current;
             waitedNanos = 0;
@@ -39,9 +45,10 @@ public final class DiskWatchdog {
             // A gap of more than one tick means that the process was paused; the completion may be the next event.
             waitedNanos += Math.min(clock.nowNanos() - checkedAtNanos, clock.ticksNanos(1));
             if (isStalled()) {
-                outbox.warn(("The disk has not completed a write for %d ms (syncLimit). This server serves no clients"
+                outbox.warn(("The disk has not completed a write for %d ms (syncLimit). This server serves no %s"
                                 + " until it does; check the devices of dataLogDir and dataDir")
-                        .formatted(TimeUnit.NANOSECONDS.toMillis(limitNanos())));
+                        .formatted(
+                                TimeUnit.NANOSECONDS.toMillis(limitNanos()), mustStopServing() ? "clients" : "writes"));
             }
         }
         checkedAtNanos = clock.nowNanos();
@@ -51,16 +58,24 @@ public final class DiskWatchdog {
         return waitedNanos > 0 && waitedNanos >= limitNanos();
     }
 
-    /// For how long a write has been pending without any completion.
+    /// A standalone server goes on answering reads and pings: nothing is committed without it, so its tree is not
+    /// stale, and its clients have no other server at which to keep their sessions.
+    public boolean mustStopServing() {
+        return isStalled()
+                && !(settings.standalone() && history.isBacklogWithin(MAX_LONE_BACKLOG_TXNS, MAX_LONE_BACKLOG_BYTES));
+    }
+
+    /// For how long a write has been pending without any completion. A rewrite computes between its disk operations,
+    /// so it counts only once it has stalled.
     public long waitedNanos() {
-        return waitedNanos;
+        return history.isRewriting() && !isStalled() ? 0 : waitedNanos;
     }
 
     /// Whether the disk has completed nothing for the leader's timeout, so that this server should not lead.
     public boolean isTooSlowToLead() {
         return isStalled()
                 || (settings.failover().detectsSilence()
-                        && waitedNanos >= settings.failover().leaderTimeoutNanos());
+                        && waitedNanos() >= settings.failover().leaderTimeoutNanos());
     }
 
     /// When {@link #check} is due; `Long.MAX_VALUE` if no write is pending.

@@ -146,7 +146,16 @@ public final class History {
         return pendingRewrites > 0;
     }
 
-    /// The number of completed flushes and epoch saves.
+    /// Whether the txns that are logged and not applied stay within both limits.
+    boolean isBacklogWithin(int txns, long bytes) {
+        return pending.size() <= txns
+                && pending.stream()
+                                .mapToLong(entry -> entry.txn().encoded().length)
+                                .sum()
+                        <= bytes;
+    }
+
+    /// The number of results that storage has reported.
     long completions() {
         return completions;
     }
@@ -251,6 +260,7 @@ public final class History {
     }
 
     public void onTruncated(Tree reloaded, List<LoggedTxn> txns) {
+        completions++;
         pendingRewrites--;
         pendingCommands--;
         recent.clear();
@@ -263,11 +273,13 @@ public final class History {
     }
 
     public void onTruncationRefused() {
+        completions++;
         pendingRewrites--;
         pendingCommands--;
     }
 
     public void onSnapshotInstalled(Zxid zxid) {
+        completions++;
         pendingRewrites--;
         pendingCommands--;
         durable = zxid;

@@ -72,7 +72,8 @@ public final class Health {
             problems.add("The server is stopping.");
         }
         if (stats.diskCondition().isStalled()) {
-            problems.add("The disk has not completed a write within syncLimit, so no clients are served.");
+            problems.add("The disk has not completed a write within syncLimit, so no "
+                    + (status.serving() && status.standalone() ? "writes" : "clients") + " are served.");
         } else if (status.readOnly()) {
             problems.add("There is no leader, so clients can only read.");
         } else if (status.holding()) {

@@ -79,6 +79,9 @@ public final class StorageThread {
         this.measurements = measurements;
         this.thread = fatalErrors.thread("storage", FailureKind.UNEXPECTED, this::work);
         setFlushWarningMillis(flushWarningMillis);
+        // This tells the replica nothing new, except that the disk does not hang.
+        directory.reportProgressTo(
+                () -> done.accept(new Event.LogFlushed(directory.log().durable())));
     }
 
     /// Sets the duration above which a flush causes a warning.

@@ -1,5 +1,6 @@
 package io.quorate.runtime.loop;
 
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
 import io.quorate.replica.Status;
@@ -170,8 +171,11 @@ public final class ReplicaLoop implements ReplicaAccess {
         stats.publish(now, tree);
         metrics.onStatus(now);
         metrics.onTree(tree);
-        // With learners, an inline flush would delay the processing of their acks.
-        boolean mayFlushInline = now.learners().connected() == 0 && activeClients.hasAtMostOne(beganNanos);
+        // With learners, an inline flush would delay the processing of their acks. And if it hangs, the loop does too:
+        // that needs other servers, at which the clients keep their sessions.
+        boolean mayFlushInline = now.state() != ServerState.LEADING
+                && now.learners().connected() == 0
+                && activeClients.hasAtMostOne(beganNanos);
         flushedInline = executor.execute(effects.drain(), mayFlushInline);
     }
 

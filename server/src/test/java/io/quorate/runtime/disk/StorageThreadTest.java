@@ -134,13 +134,14 @@ final class StorageThreadTest {
         storage.add(List.of(new Effect.Append(txn(2, 1))));
         carryOut();
 
-        assertThat(told).hasSize(4);
-        assertThat(told.get(2)).isInstanceOfSatisfying(Event.LogTruncated.class, truncated -> {
+        List<Event> results = told.stream().distinct().toList();
+        assertThat(results).hasSize(5);
+        assertThat(results.get(3)).isInstanceOfSatisfying(Event.LogTruncated.class, truncated -> {
             assertThat(truncated.tree().zxid()).isEqualTo(Zxid.of(1, 1));
             assertThat(truncated.tree().find("/t2")).isNull();
             assertThat(truncated.recent()).extracting(LoggedTxn::zxid).containsExactly(Zxid.of(1, 1));
         });
-        assertThat(told.get(3)).isEqualTo(new Event.LogFlushed(Zxid.of(2, 1)));
+        assertThat(results.get(4)).isEqualTo(new Event.LogFlushed(Zxid.of(2, 1)));
     }
 
     @Test
@@ -160,7 +161,7 @@ final class StorageThreadTest {
         storage.add(List.of(new Effect.Append(txn(5, 8))));
         carryOut();
 
-        assertThat(told)
+        assertThat(told.stream().distinct())
                 .containsExactly(
                         new Event.LogFlushed(Zxid.of(1, 1)),
                         new Event.SnapshotInstalled(Zxid.of(5, 7)),
@@ -199,6 +200,23 @@ final class StorageThreadTest {
         carryOut();
 
         assertThat(told).hasSize(4);
+    }
+
+    @Test
+    void progressIsReportedWhileASnapshotIsWrittenAndReadBack() throws InterruptedException {
+        int megabytes = 20;
+        Tree tree = Tree.initial();
+        for (int counter = 1; counter <= 2 * megabytes; counter++) {
+            LoggedTxn txn = Txns.create(Zxid.of(1, counter), "/t" + counter, "x".repeat(1 << 19));
+            tree = tree.apply(txn.header(), txn.txn()).tree();
+        }
+        storage.add(List.of(new Effect.InstallSnapshot(tree)));
+        carryOut();
+
+        assertThat(told.getLast()).isEqualTo(new Event.SnapshotInstalled(tree.zxid()));
+        assertThat(told.subList(0, told.size() - 1))
+                .hasSizeGreaterThan(2 * megabytes)
+                .containsOnly(new Event.LogFlushed(Zxid.ZERO));
     }
 
     @Test

@@ -126,14 +126,15 @@ final class HangingDiskTest {
         assertThat(writer.events().states()).doesNotContain(KeeperState.Disconnected);
     }
 
-    /// With a single client and a fast disk, the flush hangs on the event loop itself.
+    /// With a single active client and a fast disk, a follower would flush on its event loop.
     @Test
-    void aStandaloneServerReportsThatItsDiskHangs() throws Exception {
+    void aStandaloneServerReportsThatItsDiskHangsAndKeepsItsOtherClients() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, SETTINGS);
         Member server = ensemble.member(1);
         HangingDisk disk = testbed.closing(new HangingDisk(server));
         ensemble.start();
         StockClient client = testbed.closing(StockClient.connect(server));
+        StockClient reader = testbed.closing(StockClient.connect(server));
         client.create("/value", new byte[] {1});
         for (int i = 0; i < 20; i++) {
             client.zk().setData("/value", new byte[] {1}, -1);
@@ -142,9 +143,14 @@ final class HangingDiskTest {
         disk.hang();
         client.zk().setData("/value", new byte[] {2}, -1, (_, _, _, _) -> {}, null);
         awaitReport(server);
+        assertThat(server.ask("ruok")).isEqualTo("imok");
+        assertThat(reader.zk().getData("/value", false, null)).containsExactly(1);
+        Eventually.passes(
+                "the log reports it", () -> assertThat(server.logAfter(0)).contains("serves no writes"));
 
         disk.resume();
         awaitRecovery(server);
+        assertThat(reader.events().states()).doesNotContain(KeeperState.Disconnected);
         Eventually.passes(
                 "the session goes on",
                 () -> assertThat(client.zk().getData("/value", false, null)).containsExactly(2));

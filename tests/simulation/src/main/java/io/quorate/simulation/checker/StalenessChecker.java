@@ -28,7 +28,8 @@ final class StalenessChecker {
     /// Called when a server sends a message to a client.
     void onReply(TrackedServer server) {
         long diskSilence = server.contact().diskSilenceNanos();
-        if (!server.appliesAhead() && diskSilence > syncLimitTicks * tickNanos) {
+        // Nothing is committed without a lone server, so its tree cannot be stale.
+        if (servers.size() > 1 && !server.appliesAhead() && diskSilence > syncLimitTicks * tickNanos) {
             throw new InvariantViolation(
                     "I-STALE-BOUND",
                     "server %s replies to a client, but its disk has flushed nothing for %s ms",

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
@@ -176,7 +177,7 @@ class WayBackTest {
         AtomicReference<FixedWorkload> current = new AtomicReference<>();
         Runnable check = () -> assertThatCode(() -> {
                     ApacheStart.copy(disk, running, real(DATA));
-                    checkCopy(current.get(), "on a real disk");
+                    checkCopy(Objects.requireNonNull(current.get()), "on a real disk");
                 })
                 .doesNotThrowAnyException();
         logDir = DATA;

@@ -89,7 +89,10 @@ final class StorageThreads {
 
     private void finish(int current) {
         if (current == completionNumber && process.canRunNow(() -> finish(current))) {
+            FaultyDisk disk = process.machine().disk();
+            disk.interruptedBy(WayBack.sampling(world, process.machine()));
             process.useDisk(this::executeBatch);
+            disk.interruptedBy(null);
             busy = false;
             begin();
         }

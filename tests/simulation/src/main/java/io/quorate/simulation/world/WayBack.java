@@ -9,6 +9,7 @@ import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
+import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -26,6 +27,9 @@ final class WayBack {
     private static final Path SNAPSHOTS = Machine.DATA.resolve("version-2");
     private static final Path LOGS = Machine.LOGS.resolve("version-2");
 
+    /// The check recovers a copy of the disk, which takes too long for every operation.
+    private static final int SAMPLE_OPERATIONS = 50;
+
     private final Machine machine;
     private final StorageSettings settings;
     private final FaultyDisk files;
@@ -36,6 +40,23 @@ final class WayBack {
         files = machine.disk().copy();
     }
 
+    /// Few crashes hit the short time in which a file is new. This checks some operations of a batch that creates one.
+    static FaultyDisk.Interruption sampling(World world, Machine machine) {
+        boolean[] hasCreated = {false};
+        return (operation, _) -> {
+            if (hasCreated[0] && random(world, machine).nextInt(SAMPLE_OPERATIONS) == 0) {
+                check(world, machine);
+            }
+            hasCreated[0] |= operation == DiskOperation.CREATE;
+        };
+    }
+
+    /// Not one of the run's generators, so that the check does not change the run.
+    private static SplittableRandom random(World world, Machine machine) {
+        return new SplittableRandom(
+                world.scheduler().nowNanos() + machine.disk().operations());
+    }
+
     /// Checks a copy of the disk, as a kill or a power failure would leave it now.
     static void check(World world, Machine machine) {
         if (machine.diskState().wasEverDamaged()) {
@@ -44,8 +65,7 @@ final class WayBack {
         WayBack check = new WayBack(
                 machine,
                 ServerProcess.storage(world.setting(), machine.diskState().mayBeNew()));
-        // A generator of its own, so that the check does not change the run.
-        SplittableRandom random = new SplittableRandom(world.scheduler().nowNanos());
+        SplittableRandom random = random(world, machine).split();
         if (random.nextBoolean()) {
             check.files.crash(random, FaultyDisk.Unsynced.EITHER);
         }
@@ -107,9 +127,17 @@ final class WayBack {
         }
     }
 
-    private void compare(Zxid last) {
+    private void compare(Zxid last) throws IOException {
+        String hex = Long.toHexString(last.value());
+        boolean isInstalled = files.exists(SNAPSHOTS.resolve(SnapshotFile.PREFIX + hex))
+                && files.exists(SNAPSHOTS.resolve(DataDirectory.UNFINISHED_PREFIX + "installation." + hex));
         DataDirectory directory = DataDirectory.open(files, Machine.DATA, Machine.LOGS, settings);
         Zxid own = StorageWork.recover(directory).tree().zxid();
+        // What stays for ZooKeeper's sake must be gone before the log continues.
+        if (isInstalled && !LogFile.in(files, LOGS).isEmpty()) {
+            throw new InvariantViolation(
+                    "I-LOG-CONTIGUOUS", "server %s keeps a log that the snapshot at %s replaces", machine.id(), last);
+        }
         // A rejoining server has given up its history.
         if (directory.rejoinMarker() == RejoinMarker.NONE && !own.equals(last)) {
             throw violation("finds a history up to %s, but Quorate one up to %s", last, own);

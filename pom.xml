@@ -71,6 +71,7 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <lincheck.version>3.7</lincheck.version>
     <zookeeper.version>3.10.0</zookeeper.version>
     <!-- Run-time dependencies that ZooKeeper's pom does not declare. -->
     <metrics-core.version>4.1.12.1</metrics-core.version>
@@ -252,6 +253,12 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
+        <version>${lincheck.version}</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.apache.zookeeper</groupId>

@@ -12,10 +12,7 @@ import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.TtlForms;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,11 +48,8 @@ public final class StorageThread {
     private volatile long flushWarningNanos;
     private final Measurements measurements;
     private final Mailbox<Effect.StorageCommand> mailbox = new Mailbox<>(LIMIT_BYTES, StorageThread::weightBytes);
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final StorageQueue<Effect.StorageCommand> queue = new StorageQueue<>(mailbox);
     private final Thread thread;
-
-    /// The number of commands and tasks that are queued or running. Both the caller and the storage thread update it.
-    private final AtomicInteger pendingCommands = new AtomicInteger();
 
     private volatile long lastFlushNanos;
 
@@ -77,7 +71,8 @@ public final class StorageThread {
         this.directory = directory;
         this.storageWork = new StorageWork(directory, membership, forms, this::flush, snapshots::take, done);
         this.measurements = measurements;
-        this.thread = fatalErrors.thread("storage", FailureKind.UNEXPECTED, this::work);
+        this.thread =
+                fatalErrors.thread("storage", FailureKind.UNEXPECTED, () -> queue.serve(BATCH_BYTES, this::execute));
         setFlushWarningMillis(flushWarningMillis);
         // This tells the replica nothing new, except that the disk does not hang.
         directory.reportProgressTo(
@@ -111,15 +106,12 @@ public final class StorageThread {
         if (oldestNanos == 0) {
             oldestNanos = System.nanoTime();
         }
-        pendingCommands.addAndGet(commands.size());
-        mailbox.add(commands);
+        queue.add(commands);
     }
 
     /// Runs `task` on this thread, between two batches. The caller must be the thread that calls {@link #add}.
     public void addTask(Runnable task) {
-        pendingCommands.incrementAndGet();
-        tasks.add(task);
-        mailbox.wake();
+        queue.addTask(task);
     }
 
     /// Whether the caller should execute `commands` itself: they are few appends, and the disk is fast and idle.
@@ -127,7 +119,7 @@ public final class StorageThread {
         return !commands.isEmpty()
                 && commands.size() <= MAX_INLINE_TXNS
                 && lastFlushNanos < MAX_INLINE_FLUSH_NANOS
-                && pendingCommands.get() == 0
+                && queue.isIdle()
                 && areAppends(commands);
     }
 
@@ -152,25 +144,11 @@ public final class StorageThread {
         return command instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + txn.encoded().length : ITEM_BYTES;
     }
 
-    private void work() {
-        while (true) {
-            List<Effect.StorageCommand> commands = mailbox.take(BATCH_BYTES);
-            for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-                task.run();
-                pendingCommands.decrementAndGet();
-            }
-            if (commands.isEmpty()) {
-                if (mailbox.isDrained()) {
-                    return;
-                }
-                continue;
-            }
-            long waitedSinceNanos = oldestNanos;
-            oldestNanos = 0;
-            storageWork.execute(commands);
-            recordMetrics(commands.size(), waitedSinceNanos);
-            pendingCommands.addAndGet(-commands.size());
-        }
+    private void execute(List<Effect.StorageCommand> commands) {
+        long waitedSinceNanos = oldestNanos;
+        oldestNanos = 0;
+        storageWork.execute(commands);
+        recordMetrics(commands.size(), waitedSinceNanos);
     }
 
     /// @param sinceNanos when the oldest command was queued; 0 if unknown

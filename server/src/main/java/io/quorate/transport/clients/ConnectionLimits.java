@@ -90,7 +90,8 @@ final class ConnectionLimits {
     /// Queues `connection` until there may be capacity for its next request, which has `length` bytes.
     void enqueue(ClientConnection connection, int length) {
         queued = true;
-        requestThrottle.queue(connection, length > RequestThrottle.LARGE_BYTES && reservedBytes == 0 ? length : 0);
+        requestThrottle.queue(
+                connection::wake, length > RequestThrottle.LARGE_BYTES && reservedBytes == 0 ? length : 0);
     }
 
     void markDequeued() {

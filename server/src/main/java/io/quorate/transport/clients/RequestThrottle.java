@@ -36,7 +36,7 @@ final class RequestThrottle {
     private final AtomicLong mediumBytes = new AtomicLong();
 
     private final AtomicLong large = new AtomicLong();
-    private final ConcurrentLinkedQueue<ClientConnection> waitQueue = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Runnable> waitQueue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final AtomicLong waits = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
@@ -168,12 +168,13 @@ final class RequestThrottle {
 
     // ---- the wait queue
 
-    /// Queues `connection` until capacity may be free. It is woken once, and may have to queue again.
+    /// Queues a connection until capacity may be free. It is woken once, and may have to queue again.
     ///
+    /// @param wakeUp resumes the connection; may run on any thread
     /// @param bytes the memory that it needs to reserve; 0 if it waits for replies to other requests
-    void queue(ClientConnection connection, int bytes) {
+    void queue(Runnable wakeUp, int bytes) {
         waits.incrementAndGet();
-        waitQueue.add(connection);
+        waitQueue.add(wakeUp);
         waitingCount.incrementAndGet();
         long now = reserved.get();
         if (!isFull() && (now == 0 || now + bytes <= largeLimit)) {
@@ -190,12 +191,12 @@ final class RequestThrottle {
         }
         int room = limits.throttle() > 0 ? limits.throttle() - inFlight.get() : MAX_WAKEUPS;
         for (int i = 0; i < Math.min(Math.min(waiting, room), MAX_WAKEUPS); i++) {
-            ClientConnection next = waitQueue.poll();
+            Runnable next = waitQueue.poll();
             if (next == null) {
                 return;
             }
             waitingCount.decrementAndGet();
-            next.wake();
+            next.run();
         }
     }
 

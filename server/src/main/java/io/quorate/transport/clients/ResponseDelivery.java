@@ -6,8 +6,6 @@ import io.quorate.transport.clients.statistics.LoopTraffic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Delivers the replica's messages to the connections of one event loop.
@@ -15,14 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// It runs at most once per loop iteration. Tasks take priority over sockets, so a chain of deliveries would
 /// keep requests from being read. Batches that arrive in between are delivered together.
 final class ResponseDelivery {
-    private final EventLoop loop;
     private final FrameWriter writer = new FrameWriter();
     private final LoopTraffic traffic = new LoopTraffic();
     private final RequestBatch requestBatch;
-    private final Queue<List<ResponseBatch>> batches = new ConcurrentLinkedQueue<>();
-
-    /// Whether a delivery is scheduled on the loop.
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final LoopQueue<List<ResponseBatch>> queue;
 
     /// The batches for the next {@link #handOver}. Owned by the replica thread.
     private List<ResponseBatch> outgoing = new ArrayList<>();
@@ -30,7 +24,10 @@ final class ResponseDelivery {
     /// @param inFlight the number of unanswered requests of all clients
     ResponseDelivery(EventLoop loop, AtomicInteger inFlight) {
         this.requestBatch = new RequestBatch(inFlight);
-        this.loop = loop;
+        queue = new LoopQueue<>(
+                task -> EventLoops.execute(loop, task),
+                task -> EventLoops.executeNextIteration(loop, task),
+                this::deliver);
     }
 
     FrameWriter writer() {
@@ -55,26 +52,11 @@ final class ResponseDelivery {
         if (outgoing.isEmpty()) {
             return;
         }
-        batches.add(outgoing);
+        queue.add(outgoing);
         outgoing = new ArrayList<>();
-        if (scheduled.compareAndSet(false, true)) {
-            EventLoops.execute(loop, this::deliver);
-        }
     }
 
-    private void deliver() {
-        try {
-            deliverBatches();
-        } finally {
-            // Even if one connection has failed, the others on this loop must get the next batch.
-            scheduled.set(false);
-            if (!batches.isEmpty() && scheduled.compareAndSet(false, true)) {
-                EventLoops.executeNextIteration(loop, this::deliver);
-            }
-        }
-    }
-
-    private void deliverBatches() {
+    private void deliver(Queue<List<ResponseBatch>> batches) {
         List<ClientConnection> recipients = new ArrayList<>();
         for (List<ResponseBatch> batch = batches.poll(); batch != null; batch = batches.poll()) {
             // Read the clock for each batch: a newer batch may answer requests that arrived after the last reading.

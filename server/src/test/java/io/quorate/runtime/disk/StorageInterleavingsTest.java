@@ -1,0 +1,52 @@
+package io.quorate.runtime.disk;
+
+import static io.quorate.Interleavings.concurrently;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.Interleavings.Fault;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jetbrains.lincheck.Lincheck;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Lincheck switches between the storage thread and the replica's loop, which both use the log without a lock.
+@Tag("long")
+final class StorageInterleavingsTest {
+    private static final int INTERLEAVINGS = 1000;
+
+    @Test
+    void txnsAreLoggedInOrderByWhicheverThread() {
+        Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
+            Mailbox<Integer> mailbox = new Mailbox<>(1, _ -> 1);
+            StorageQueue<Integer> queue = new StorageQueue<>(mailbox);
+            // Not a list, as Lincheck does not switch threads at the calls of a collection.
+            AtomicInteger last = new AtomicInteger();
+            Consumer<Integer> log = txn -> last.compareAndSet(txn - 1, txn);
+            AtomicInteger tasks = new AtomicInteger();
+            queue.add(List.of(1));
+
+            concurrently(() -> queue.serve(1, txns -> txns.forEach(log)), () -> {
+                if (queue.isIdle()) {
+                    log.accept(2);
+                } else {
+                    queue.add(List.of(2));
+                }
+                queue.addTask(tasks::incrementAndGet);
+                mailbox.close();
+            });
+
+            assertEquals(2, last.get());
+            assertEquals(1, tasks.get());
+        });
+    }
+
+    @Test
+    void aCommandThatCountsAsDoneTooEarlyIsFound(@TempDir Path scratch) throws Exception {
+        new Fault(StorageQueue.class, "executor.accept(commands);", "pending.set(0); executor.accept(commands);")
+                .assertFoundBy(getClass(), "txnsAreLoggedInOrderByWhicheverThread", scratch);
+    }
+}

@@ -1,0 +1,101 @@
+package io.quorate.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// With 16 processors the replica has a thread of its own, and eight others serve the clients. With two, one thread
+/// does all of that, so the servers of the other tests never hand a request or a reply to another loop.
+@Tag("long")
+@EnabledOnOs(OS.LINUX)
+final class LargeMachineTest {
+    private static final int CLIENT_LOOPS = 8;
+    private static final int PIPELINED = 200;
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @Test
+    void clientsOfAllLoopsAreServedInOrderAndLoseNothingWithTheLeader() throws Exception {
+        // Few requests in flight, so that the loops also wait for each other's capacity.
+        Ensemble ensemble = testbed.ensemble(3, Map.of("snapCount", "1000", "globalOutstandingLimit", "100"));
+        for (Member member : ensemble.members()) {
+            member.setEnvironment("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=" + 2 * CLIENT_LOOPS);
+        }
+        ensemble.start();
+        Workload workload = testbed.closing(new Workload(ensemble, 3));
+
+        Member leader = ensemble.leader();
+        for (Member member : List.of(leader, ensemble.followers().getFirst())) {
+            assertPipelinesStayInOrder(member);
+            assertThat(threads(member))
+                    .filteredOn(name -> name.startsWith("replica-"))
+                    .hasSize(1);
+            assertThat(threads(member))
+                    .filteredOn(name -> name.startsWith("sockets-"))
+                    .hasSize(CLIENT_LOOPS);
+        }
+        leader.kill();
+        workload.awaitProgress();
+        leader.start();
+        ensemble.awaitServing();
+
+        workload.pause();
+        workload.verify(Agreement.assertSameTrees(ensemble));
+    }
+
+    /// Each client alternates writes and reads without waiting, and each read must show the write before it.
+    private void assertPipelinesStayInOrder(Member member) throws Exception {
+        List<List<Integer>> versions = new ArrayList<>();
+        for (int i = 0; i < 2 * CLIENT_LOOPS; i++) {
+            StockClient client = testbed.closing(StockClient.connect(member));
+            String path = client.create("/pipeline-" + member.id() + "-" + i);
+            List<Integer> seen = new CopyOnWriteArrayList<>();
+            versions.add(seen);
+            ZooKeeper zk = client.zk();
+            for (int version = 0; version < PIPELINED; version++) {
+                zk.setData(path, new byte[version % 50 == 0 ? 100_000 : 10], version, (_, _, _, _) -> {}, null);
+                zk.exists(path, false, (code, _, _, stat) -> seen.add(code == 0 ? stat.getVersion() : code), null);
+            }
+        }
+        List<Integer> expected = IntStream.rangeClosed(1, PIPELINED).boxed().toList();
+        for (List<Integer> seen : versions) {
+            Eventually.holds("all reads are answered", () -> seen.size() == PIPELINED);
+            assertThat(seen).isEqualTo(expected);
+        }
+    }
+
+    private static List<String> threads(Member member) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (Stream<Path> tasks = Files.list(Path.of("/proc/" + member.process().pid() + "/task"))) {
+            for (Path task : tasks.toList()) {
+                try {
+                    names.add(Files.readString(task.resolve("comm")));
+                } catch (NoSuchFileException _) {
+                    // The thread has ended.
+                }
+            }
+        }
+        return names;
+    }
+}

@@ -82,7 +82,8 @@ public final class NumberFile implements SmallFile {
 
     /// Replaces the number atomically and durably.
     public void write(long number) throws IOException {
-        Path unfinished = unfinished();
+        // Not ZooKeeper's temporary name: it may need that file until the rename; see EpochAdoption.
+        Path unfinished = directory.resolve(DataDirectory.UNFINISHED_PREFIX + name);
         byte[] text = textOf(number).getBytes(StandardCharsets.UTF_8);
         try (Disk.Output output = disk.create(unfinished)) {
             output.write(text, 0, text.length);

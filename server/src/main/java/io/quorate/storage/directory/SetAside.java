@@ -69,6 +69,10 @@ public final class SetAside {
         for (Path file : historyFiles(data)) {
             if (!file.equals(accepted) || !keepsAccepted) {
                 add(file);
+                // One at a time, so that ZooKeeper finds a prefix of the history after a power failure.
+                data.disk()
+                        .syncDirectory(
+                                file.startsWith(data.logDirectory()) ? data.logDirectory() : data.snapshotDirectory());
             }
         }
         data.disk().syncDirectory(data.logDirectory());

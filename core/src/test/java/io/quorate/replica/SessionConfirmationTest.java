@@ -71,6 +71,17 @@ class SessionConfirmationTest {
     }
 
     @Test
+    void aFollowerThatCannotSendHoldsItsClientsOnlyBrieflyAfterSyncLimit() {
+        ensemble.begin();
+        TestClient client = holder(1, 30_000);
+        ensemble.network.block(1, 3);
+        ensemble.network.block(1, 2);
+        ensemble.passUntil(() -> !ensemble.serves(1));
+
+        assertThat(ensemble.passUntil(() -> !client.isConnected())).isLessThan(1000);
+    }
+
+    @Test
     void aSilentHolderGetsNoEventThatWouldOutlastItsSession() {
         ensemble.begin();
         TestClient holder = holder(1, 6000);

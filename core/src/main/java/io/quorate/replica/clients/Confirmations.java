@@ -218,6 +218,13 @@ final class Confirmations {
         report();
     }
 
+    /// Since when the leader has left a request unconfirmed; `Long.MAX_VALUE` if it has not.
+    long unconfirmedSinceNanos() {
+        return reports.isEmpty()
+                ? Long.MAX_VALUE
+                : reports.getFirst().getFirst().nanos();
+    }
+
     void onLeaderLost() {
         leader = null;
         reports.clear();

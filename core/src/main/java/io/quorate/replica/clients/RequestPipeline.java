@@ -140,11 +140,13 @@ public final class RequestPipeline {
 
     /// The leader is lost. Holds the clients for the next one if that is enabled and safe; otherwise closes them.
     public void hold() {
+        // The replies to the leader's pings may not have reached it.
+        long renewedNanos = Math.min(sessionsRenewedNanos, confirmations.unconfirmedSinceNanos());
         confirmations.onLeaderLost();
         if (hold != null) {
             hold.onLeaderLost();
         } else if (upstream != null && mayHoldAfter(upstream)) {
-            hold = new Hold(context, clients, replies, upstream, sessionsRenewedNanos);
+            hold = new Hold(context, clients, replies, upstream, renewedNanos);
             upstream = null;
             handshakes.close();
             syncing.clear();

@@ -524,8 +524,8 @@ public final class Leading implements Role {
     /// A successor gives way to an election. An elected leader waits for its disk, because all disks may be slow.
     private boolean mustLeaveForItsDisk() {
         return phase == Phase.BROADCAST
-                : isSuccessor && context.disk().isTooSlowToLead();
                 ? context.disk().mustStopServing()
+                : isSuccessor && context.disk().isTooSlowToLead();
     }
 
     private void onBroadcastTick() {

@@ -135,7 +135,7 @@ final class LockUsers implements LockClient.Observer {
     @Override
     public void onDeath(SessionId session, int timeoutMillis) {
         if (trustedUntilMillis.containsKey(session)) {
-            long onceMillis = timeoutMillis + world.setting().tickMillis();
+            long onceMillis = (long) timeoutMillis + world.setting().tickMillis();
             deadSessions.put(session, isMild ? onceMillis * 9 / 8 : onceMillis * 5 / 2);
         }
     }

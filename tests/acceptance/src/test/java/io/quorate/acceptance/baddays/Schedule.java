@@ -38,6 +38,7 @@ record Schedule(String name, List<Fault> faults) {
                 of("quiet"),
                 of("short-pause", new Fault(5_000, LEADER, PAUSE, 900)),
                 of("leader-disk", new Fault(2_000, LEADER, HANGING_DISK, LONG_MILLIS)),
+                of("follower-disk", new Fault(2_000, FOLLOWER, HANGING_DISK, LONG_MILLIS)),
                 of("follower-cut", new Fault(2_000, FOLLOWER, CUT, LONG_MILLIS)),
                 of("pause-then-cut", jitter, new Fault(2_000, LEADER, CUT, LONG_MILLIS)),
                 of("disk-and-cut", new Fault(2_000, LEADER, HANGING_DISK_AND_CUT, LONG_MILLIS)),

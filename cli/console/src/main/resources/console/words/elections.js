@@ -40,7 +40,6 @@ export const ELECTIONS = {
   'no quorum of followers connected in time': '多数派 follower 未能及时连接',
   'its followers have left': 'follower 已经离开',
   'its followers are silent, and server %s is looking for a leader': 'follower 没有响应，而服务器 %s 正在寻找 leader',
-  'leader %s votes for another server': 'leader %s 把票投给了另一台服务器',
   'leader %s has sent nothing for %d ms': 'leader %s 已有 %s ms 没有发送任何数据',
   'no longer follows %s: %s': '不再跟随服务器 %s：%s',
   'the link to leader %s broke': '与 leader %s 的连接断开',

@@ -7,8 +7,6 @@ import io.quorate.operation.RequestSize;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.peer.ServerState;
-import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Settings;
@@ -35,7 +33,6 @@ public final class LeaderLink {
     private final LeaderSuspicion suspicion;
     private final Redials redials = new Redials();
     private LinkId link;
-    private boolean hasLeaderInfo;
     private boolean upToDate;
     private long deadlineNanos;
     private long contactByNanos;
@@ -90,7 +87,6 @@ public final class LeaderLink {
     }
 
     public void onLeaderInfo(PeerMessage.@Nullable Failover failover) {
-        hasLeaderInfo = true;
         contactByNanos = Long.MAX_VALUE;
         if (failover != null) {
             suspicion.setLeaderTimeout(failover.timeoutMillis());
@@ -120,17 +116,7 @@ public final class LeaderLink {
 
     public void onNotification(ServerId from, ElectionNotification notification) {
         suspicion.onNotification(from, notification);
-        Vote vote = notification.vote();
-        if (!hasLeaderInfo
-                && from.equals(leader)
-                && role.knowsLeader()
-                && notification.state() == ServerState.LOOKING
-                && !vote.leader().equals(leader)
-                && vote.round() >= election.vote().round()) {
-            onTimeout.accept(Sentence.of("leader %s votes for another server", leader));
-        } else {
-            leaveIfLeaderIsGone();
-        }
+        leaveIfLeaderIsGone();
     }
 
     /// A leader that has ended is not dialed until the time is over. With a longer time, as after a start, the

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 
 /// Holds back the leader's commits, so that a follower serves reads from an old state.
 ///
-/// Proposals and pings pass, so the follower still counts for the quorum and never times out. It catches up
+/// Proposals, pings and renewals pass, so the follower still counts for the quorum and never times out. It catches up
 /// whenever one of its clients waits for the leader: for a sync, a write, or a new connection.
 final class LaggingLink {
     /// The follower keeps its unapplied txns in memory, so it catches up when they exceed this size.
@@ -43,7 +43,10 @@ final class LaggingLink {
         } else if (message instanceof PeerMessage.CommitAndActivate activation) {
             unawaited.remove(activation.zxid());
             catchUp();
-        } else if (!(message instanceof PeerMessage.LeaderPing || message instanceof PeerMessage.InSync)) {
+        } else if (!(message instanceof PeerMessage.LeaderPing
+                || message instanceof PeerMessage.InSync
+                || message instanceof PeerMessage.Expiries
+                || message instanceof PeerMessage.Renewed)) {
             catchUp();
         }
         post(message);

@@ -18,9 +18,8 @@ import java.util.List;
 /// type                zxid                    data
 /// LEADERINFO          start of the new epoch  int protocolVersion, then optionally a long: EXTENSIONS_MARKER, or
 ///                                             the first epoch with 40-bit counters if the version supports them;
-///                                             then optionally a FailoverFlag, int timeoutMillis, byte
-/// logsSessionMoves;
-///                                             then optionally int graceMillis
+///                                             then optionally a FailoverFlag, int timeoutMillis,
+///                                             byte logsSessionMoves; then optionally int graceMillis
 /// DIFF                last of the diff        -
 /// TRUNC               last txn to keep        -
 /// SNAP                of the snapshot         - or a SnapshotPart; the snapshot, or its missing part, follows

@@ -99,8 +99,8 @@ public sealed interface PeerMessage {
     ///
     /// @param timeoutMillis the leader pings several times within this time; 0 if it pings only twice per tick
     /// @param logsSessionMoves whether the leader commits a txn before a session may resume on another server
-    /// @param graceMillis how long the leader keeps a session beyond its timeout; 0 if it reads neither RENEW nor
-    /// EXPIRIES
+    /// @param graceMillis how long the leader keeps a session beyond its timeout; 0 if it does not confirm
+    /// sessions
     record Failover(int timeoutMillis, boolean logsSessionMoves, int graceMillis) {
         public Failover(int timeoutMillis, boolean logsSessionMoves) {
             this(timeoutMillis, logsSessionMoves, 0);

@@ -89,7 +89,8 @@ final class DisconnectsTest {
 
     @Test
     void withoutAHoldEachChangeOfLeaderDisconnectsEachClient() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("maxClientHoldMillis", "0")))
+        Ensemble ensemble = testbed.ensemble(
+                        3, Load.settings(Map.of("maxClientHoldMillis", "0", "leaderTimeoutMillis", "0")))
                 .start();
         List<StockClient> clients =
                 ensemble.members().stream().map(loads::connect).toList();

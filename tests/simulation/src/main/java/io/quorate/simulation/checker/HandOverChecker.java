@@ -39,9 +39,8 @@ public final class HandOverChecker implements SimulationListener {
     /// For followers that have received HANDOVER and have no new role yet, the successor.
     private final Map<ServerId, ServerId> nextLeaders = new HashMap<>();
 
-    /// The unanswered syncs on each link that came before the handover. ZooKeeper's follower passes the reply to a
-    /// later
-    /// one on to its client, although the write before it was dropped.
+    /// The unanswered syncs on each link that came before the handover. ZooKeeper's follower passes
+    /// the reply to a later one on to its client, although the write before it was dropped.
     private final Map<ServerId, Map<LinkId, Integer>> answerableSyncs = new HashMap<>();
 
     public HandOverChecker(ZabChecker zab, Counters counters) {

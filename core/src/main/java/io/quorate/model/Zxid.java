@@ -52,6 +52,10 @@ public record Zxid(long value) implements Comparable<Zxid> {
         return value <= other.value;
     }
 
+    public static Zxid min(Zxid a, Zxid b) {
+        return a.value <= b.value ? a : b;
+    }
+
     public static Zxid max(Zxid a, Zxid b) {
         return a.value >= b.value ? a : b;
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /// @param maxHoldMillis the longest time for which a server without a leader keeps its client connections; 0 closes
 /// them immediately, as ZooKeeper does
 /// @param leaderTimeoutMillis the shortest silence after which a leader is replaced, and the shortest stall of its
-/// disk after which it hands over; with 0, only `syncLimit` applies
+/// disk after which it may hand over; with 0, only `syncLimit` applies
 public record FailoverSettings(int maxHoldMillis, int leaderTimeoutMillis) {
     public static final FailoverSettings DEFAULT = new FailoverSettings(5000, 800);
 

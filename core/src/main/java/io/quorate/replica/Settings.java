@@ -8,6 +8,7 @@ import io.quorate.operation.WriteSettings;
 ///
 /// @param snapshots the maximum amount of log between two snapshots; the exact amount is randomized with `seed`
 /// @param txnCacheBytes the maximum size of the `recentTxns` that are cached for learners
+/// @param maxBacklogBytes up to this size of the txns that wait for its disk, a server works as if the disk kept up
 /// @param txns the size limits of txns
 /// @param seed for random choices that should differ between servers, such as when to take a snapshot
 public record Settings(
@@ -22,6 +23,7 @@ public record Settings(
         SnapshotLimits snapshots,
         int recentTxns,
         long txnCacheBytes,
+        long maxBacklogBytes,
         TxnLimits txns,
         ServiceSettings service,
         AuthSettings auth,
@@ -64,6 +66,7 @@ public record Settings(
                 snapshots,
                 recentTxns,
                 MIN_TXN_CACHE_BYTES,
+                MIN_TXN_CACHE_BYTES,
                 TxnLimits.uniform(maxTxnBytes),
                 service,
                 auth,
@@ -76,14 +79,18 @@ public record Settings(
     }
 
     public Settings with(FailoverSettings other) {
-        return with(other, guards);
+        return with(other, guards, maxBacklogBytes);
     }
 
     public Settings with(GuardSettings other) {
-        return with(failover, other);
+        return with(failover, other, maxBacklogBytes);
     }
 
-    private Settings with(FailoverSettings otherFailover, GuardSettings otherGuards) {
+    public Settings withMaxBacklogBytes(long bytes) {
+        return with(failover, guards, bytes);
+    }
+
+    private Settings with(FailoverSettings otherFailover, GuardSettings otherGuards, long otherBacklogBytes) {
         return new Settings(
                 self,
                 standalone,
@@ -96,6 +103,7 @@ public record Settings(
                 snapshots,
                 recentTxns,
                 txnCacheBytes,
+                otherBacklogBytes,
                 txns,
                 service,
                 auth,

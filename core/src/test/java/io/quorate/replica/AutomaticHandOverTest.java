@@ -33,7 +33,8 @@ class AutomaticHandOverTest {
     }
 
     @Test
-    void leaderHandsOverWhenItsDiskStalls() {
+    void leaderHandsOverWhenItsDiskStallsAndIsFarBehind() {
+        ensemble.maxBacklogBytes = 0;
         ensemble.begin();
         TestClient atFollower = ensemble.open(1);
         TestClient atLeader = ensemble.open(3);
@@ -53,6 +54,7 @@ class AutomaticHandOverTest {
     @ParameterizedTest
     @ValueSource(strings = {"all disks stall", "a follower is down", "the timeout is 0"})
     void leaderWithAStalledDiskStaysIf(String condition) {
+        ensemble.maxBacklogBytes = 0;
         ensemble.failover = new FailoverSettings(5000, condition.equals("the timeout is 0") ? 0 : 800);
         ensemble.begin();
         TestClient client = ensemble.open(1);
@@ -74,6 +76,7 @@ class AutomaticHandOverTest {
 
     @Test
     void leaderHandsOverAfterTenSecondsOfSlowFlushes() {
+        ensemble.maxBacklogBytes = 0;
         ensemble.begin();
         TestClient client = ensemble.open(1);
 
@@ -85,8 +88,18 @@ class AutomaticHandOverTest {
         assertThat(ensemble.explanations(3)).contains("its disk is far slower than those of its followers");
     }
 
+    /// Its clients would wait for the slow disk during the handover, and do not otherwise.
+    @Test
+    void leaderWithSlowFlushesStaysWhileItsBacklogIsSmall() {
+        ensemble.begin();
+        writeFor(15_000, ensemble.open(3), 10, 100);
+
+        assertThat(ensemble.leaders).hasSize(1);
+    }
+
     @Test
     void leaderStaysIfItsLagIsShortOrSimilarOrInterrupted() {
+        ensemble.maxBacklogBytes = 0;
         ensemble.begin();
         TestClient client = ensemble.open(1);
 

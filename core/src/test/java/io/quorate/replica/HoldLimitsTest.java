@@ -318,9 +318,10 @@ class HoldLimitsTest {
         client.create("/a");
         ensemble.kill(3);
         assertThat(ensemble.status(1).holding()).isTrue();
+        client.create("/b");
 
         assertThat(ensemble.passUntil(() -> !client.isConnected())).isEqualTo(SYNC_LIMIT_MILLIS);
-        assertThat(client.replies()).isEmpty();
+        assertThat(client.acknowledged).containsExactly("/a");
     }
 
     // ---- the audit log

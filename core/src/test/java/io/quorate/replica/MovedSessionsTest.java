@@ -47,15 +47,16 @@ class MovedSessionsTest {
         assertThat(loggedMoves(1)).isEqualTo(1);
     }
 
-    /// The other servers commit the move. If the connection opened first, the txn would look like a later move.
+    /// If the connection opened before the move is committed, the txn would look like a later move.
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     void connectionOpensAfterItsOwnMoveIsApplied(long server) {
         ensemble.begin();
         TestClient former = ensemble.open(1);
-        ensemble.stuckDisks.add(server);
+        ensemble.stuckDisks.add(2L);
+        ensemble.stuckDisks.add(3L);
         TestClient moved = ensemble.resume(former, server);
-        assertThat(ensemble.tree(1).zxid()).isEqualTo(Zxid.of(1, 2));
+        assertThat(ensemble.log(1).getLast().zxid()).isEqualTo(Zxid.of(1, 2));
         assertThat(moved.received).isEmpty();
         ensemble.stuckDisks.clear();
         ensemble.settle();

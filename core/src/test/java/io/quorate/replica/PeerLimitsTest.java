@@ -26,15 +26,18 @@ class PeerLimitsTest {
     }
 
     @Test
-    void snapshotsOnlyKeepsCommittedTxnsThatTheLeaderHasNotApplied() {
+    void snapshotsOnlyKeepsTxnsThatTheLeaderHasNotApplied() {
         LockstepEnsemble lockstep = new LockstepEnsemble(3);
         lockstep.peers = with(-1, new SyncLimits(true, 10, 100, 8 << 20, 1));
         lockstep.begin();
         TestClient client = lockstep.open(1);
+        lockstep.stuckDisks.add(1L);
         lockstep.stuckDisks.add(3L);
         client.create();
         lockstep.kill(2);
         lockstep.start(2);
+        lockstep.pass(500);
+        lockstep.stuckDisks.clear();
         lockstep.passUntilServing(2);
 
         assertThat(client.acknowledged).hasSize(1);

@@ -80,7 +80,22 @@ class SilentLeaderTest {
         assertThat(ensemble.explanations(3)).contains("a quorum no longer answers");
     }
 
-    /// Its vote for itself still arrives and wins, but it never learns that.
+    /// Its vote for itself would still arrive and win, but it would never learn that.
+    @Test
+    void leaderThatCannotReceiveCostsTheOthersNoClient() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1, 4000);
+        ensemble.network.block(1, 3);
+        ensemble.network.block(2, 3);
+        ensemble.network.losesDials = true;
+
+        assertThat(ensemble.passUntil(() -> ensemble.leaders.size() > 1)).isLessThan(2 * LEADER_TIMEOUT_MILLIS);
+        ensemble.pass(5000);
+        assertThat(client.isConnected()).isTrue();
+        assertThat(ensemble.leaders).hasSize(2);
+    }
+
+    /// The others are not done when it takes part again.
     @Test
     void leaderThatCannotReceiveIsReplacedLongBeforeInitLimit() {
         ensemble.begin();
@@ -89,7 +104,7 @@ class SilentLeaderTest {
         ensemble.network.losesDials = true;
         ensemble.server(1).freeze();
         ensemble.passUntil(() -> !ensemble.serves(3));
-        ensemble.pass(LEADER_TIMEOUT_MILLIS / 2);
+        ensemble.pass(5 * LEADER_TIMEOUT_MILLIS / 2);
         ensemble.server(1).thaw();
 
         assertThat(ensemble.passUntil(() -> ensemble.leaders.size() > 1)).isLessThan(4 * LEADER_TIMEOUT_MILLIS);

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A disk stalls while a write is pending.
@@ -24,10 +25,69 @@ final class StalledDiskTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
     private TestClient client = ensemble.client("c");
 
+    /// As in ZooKeeper. Server 3 leads, and 4 observes.
+    @ParameterizedTest
+    @CsvSource({"3, 60000", "4, 60000", "1, 9000"})
+    void clientsNoticeNothingWhileTheOthersCommit(long server, int stallMillis) {
+        LockstepEnsemble lockstep = new LockstepEnsemble(TestConfigs.withObservers(3, 1));
+        lockstep.begin();
+        TestClient writer = lockstep.open(server, 4000);
+        lockstep.stuckDisks.add(server);
+
+        for (int writes = 1; writes <= stallMillis / 1000; writes++) {
+            writer.create();
+            lockstep.settle();
+            assertThat(writer.acknowledged).hasSize(writes);
+            lockstep.pass(1000);
+        }
+
+        assertThat(writer.isConnected()).isTrue();
+        assertThat(lockstep.leaders).hasSize(1);
+        assertThat(lockstep.server(server).running().isDiskStalled()).isEqualTo(stallMillis > 10_000);
+    }
+
+    /// The txns that the leader's files lack come from its cache, however small that is.
+    @Test
+    void aFollowerCatchesUpWithALeaderWhoseDiskHangs() {
+        LockstepEnsemble lockstep = new LockstepEnsemble(5);
+        lockstep.recentTxns = 2;
+        lockstep.peers = PeerLimits.DEFAULT.with(new SyncLimits(false, 10, 100, 1, 1000));
+        lockstep.begin();
+        TestClient writer = lockstep.open(5);
+        lockstep.kill(1);
+        writer.createMany(10);
+        lockstep.settle();
+        lockstep.stuckDisks.add(5L);
+        writer.createMany(10);
+        lockstep.settle();
+
+        lockstep.start(1);
+        lockstep.passUntilServing(1);
+
+        assertThat(lockstep.lastSynchronization(1)).isEqualTo("diff and 20 txns");
+        assertThat(lockstep.tree(1).digest()).isEqualTo(lockstep.tree(5).digest());
+    }
+
+    /// The follower that it cannot reach may form a quorum with the other one.
+    @Test
+    void aLeaderThatNeedsItsDiskForAQuorumGivesUp() {
+        LockstepEnsemble lockstep = new LockstepEnsemble(3);
+        lockstep.begin();
+        TestClient writer = lockstep.open(1);
+        lockstep.partition(3, 2);
+        lockstep.stuckDisks.add(3L);
+        writer.create();
+
+        lockstep.passUntil(() -> lockstep.leads(1) || lockstep.leads(2));
+
+        assertThat(lockstep.explanations(3)).contains("its disk does not complete writes");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void aLeaderGivesUpAndStaysOutOfElectionsUntilItsDiskIsBack(int seed) {
+    void aLeaderFarBehindGivesUpAndStaysOutOfElectionsUntilItsDiskIsBack(int seed) {
         ensemble = new TestEnsemble(3, new Random(seed));
+        ensemble.maxBacklogBytes = 0;
         startWithClientAt(1);
         long leader = ensemble.leaderId();
 
@@ -47,6 +107,7 @@ final class StalledDiskTest {
     /// that would look like a quorum.
     @Test
     void aFormerLeaderDoesNotClaimToLead() {
+        ensemble.maxBacklogBytes = 0;
         startWithClientAt(1);
         long leader = ensemble.leaderId();
         stallAndWrite(leader);
@@ -58,9 +119,10 @@ final class StalledDiskTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {2, 4})
-    void aFollowerOrAnObserverStopsServing(long learner) {
+    @CsvSource({"2, 1000000", "4, 0"})
+    void aFollowerStopsServingAndSoDoesAnObserverFarBehind(long learner, long maxBacklogBytes) {
         ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), new Random(1));
+        ensemble.maxBacklogBytes = maxBacklogBytes;
         startWithClientAt(1);
         long epoch = ensemble.status(1).epoch();
 
@@ -92,11 +154,12 @@ final class StalledDiskTest {
     @Test
     void aStandaloneServerWithABacklogStopsServingAndKeepsItsSessions() {
         ensemble = new TestEnsemble(1, new Random(1));
+        ensemble.maxBacklogBytes = 100_000;
         startWithClientAt(1);
 
-        stallAndWrite(1);
+        ensemble.stuckDisks.add(1L);
         client.createMany(1000);
-        ensemble.run(SYNC_LIMIT_MILLIS);
+        stallAndWrite(1);
         assertThat(ensemble.status(1).serving()).isFalse();
         ensemble.run(10_000);
 

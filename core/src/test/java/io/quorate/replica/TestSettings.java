@@ -14,6 +14,7 @@ abstract class TestSettings {
     int tickMillis = TICK_MILLIS;
     int snapCount = 100_000;
     int recentTxns = 500;
+    long maxBacklogBytes = Settings.MIN_TXN_CACHE_BYTES;
     PeerLimits peers = PeerLimits.DEFAULT;
     AuthSettings auth = AuthSettings.DEFAULT;
     WriteSettings writes = WriteSettings.DEFAULT;
@@ -43,6 +44,7 @@ abstract class TestSettings {
                 SnapshotLimits.txns(snapCount),
                 recentTxns,
                 Settings.MIN_TXN_CACHE_BYTES,
+                maxBacklogBytes,
                 txns.getOrDefault(self.value(), TxnLimits.uniform(WriteContext.DEFAULT_MAX_TXN_BYTES)),
                 service,
                 auth,

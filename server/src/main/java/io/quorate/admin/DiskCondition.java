@@ -1,11 +1,9 @@
 package io.quorate.admin;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The known state of the disk. Queries do not access the disk. Thread-safe.
@@ -20,13 +18,8 @@ public final class DiskCondition {
     /// @param wallMillis when the healing was complete
     public record HealedDamage(String problem, long wallMillis) {}
 
-    private static final long NOT_FLUSHING = Long.MIN_VALUE;
-
-    private final long limitNanos;
-    private final LongSupplier nanoClock;
     private final Map<Housekeeping, String> failures = new ConcurrentSkipListMap<>();
     private volatile boolean stalled;
-    private volatile long flushBeganNanos = NOT_FLUSHING;
     private volatile @Nullable DiskSpace dataSpace;
     private volatile @Nullable DiskSpace logSpace;
     private volatile @Nullable String damage;
@@ -36,40 +29,14 @@ public final class DiskCondition {
     private final AtomicLong checkedBytes = new AtomicLong();
     private final AtomicLong reclaimedBytes = new AtomicLong();
 
-    /// @param limit a flush that takes longer counts as a stall
-    public DiskCondition(Duration limit, LongSupplier nanoClock) {
-        this.limitNanos = limit.toNanos();
-        this.nanoClock = nanoClock;
-    }
-
-    /// Returns an instance that reports no problems.
-    public static DiskCondition healthy() {
-        return new DiskCondition(Duration.ZERO, () -> 0);
-    }
-
     /// Publishes whether the replica considers the disk stalled.
     public void setStalled(boolean now) {
         stalled = now;
     }
 
-    /// Runs a flush on the replica's own thread, which cannot report a stall meanwhile.
-    public void flushOnLoop(Runnable flush) {
-        flushBeganNanos = nanoClock.getAsLong();
-        try {
-            flush.run();
-        } finally {
-            flushBeganNanos = NOT_FLUSHING;
-        }
-    }
-
-    public boolean isLoopFlushing() {
-        return flushBeganNanos != NOT_FLUSHING;
-    }
-
     /// Whether a write has been waiting for `syncLimit` without any progress of the disk.
     public boolean isStalled() {
-        long began = flushBeganNanos;
-        return stalled || (began != NOT_FLUSHING && nanoClock.getAsLong() - began >= limitNanos);
+        return stalled;
     }
 
     /// @param message for the operator; shown until the same task succeeds

@@ -87,7 +87,7 @@ public interface ServerStats {
 
     /// Never waits for the disk.
     default DiskCondition diskCondition() {
-        return DiskCondition.healthy();
+        return new DiskCondition();
     }
 
     /// Returns the subtrees that have grown, largest first, if the tree is near its memory limit. Never waits.

@@ -3,6 +3,7 @@ package io.quorate.runtime;
 import io.quorate.replica.Settings;
 import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.StorageThread;
 import io.quorate.runtime.peers.TxnSizeLimits;
 
 /// Extracts the core's settings from a server configuration.
@@ -34,6 +35,8 @@ public final class ReplicaSettings {
                 config.storage().snapshotLimits(),
                 config.storage().recentTxns(),
                 txnCacheBytes(Runtime.getRuntime().maxMemory()),
+                // A leader must hand over before it stops taking requests, and with them pings.
+                StorageThread.LIMIT_BYTES / 2,
                 TxnSizeLimits.of(config, System.getProperties()),
                 membership.service(),
                 config.auth(),

@@ -283,7 +283,7 @@ public final class Broadcast implements Upstream {
 
     // ---- commits and sync confirmations
 
-    /// Commits the proposals that have a quorum, applies the durable ones, and sends their replies.
+    /// Commits the proposals that have a quorum, applies them, and sends their replies.
     public void commit() {
         proposals.commitAcknowledged(this::beforeCommit);
         forwardedRevalidations.runUpTo(proposals.committed());

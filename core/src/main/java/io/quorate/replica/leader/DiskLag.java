@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Notices that the leader's disk is far behind its followers' disks. The followers then commit without it, but the
-/// leader's own clients wait, and so do all others once its queue is full.
+/// Notices that the leader's disk is far behind its followers' disks. The followers then commit without it, until
+/// its queue is full.
 final class DiskLag {
     /// A flush is late if it completes this long after the commit,
     private static final long MIN_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(25);

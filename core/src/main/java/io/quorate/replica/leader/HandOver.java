@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the leadership to a follower without an election: on request, at the end of the epoch's zxids, and when
-/// this server's disk stalls or stays slow. A reconfiguration designates its successor itself, and only waits here.
+/// this server's disk is far behind. A reconfiguration designates its successor itself, and only waits here.
 ///
 /// The leader stops proposing and sends HANDOVER. The successor gets it after all proposals, so no server has a more
 /// recent history. The next epoch starts with discovery like any other, so safety does not depend on the choice.
@@ -100,7 +100,8 @@ public final class HandOver {
 
     /// Hands over if there is a reason and a successor. Call with every heartbeat.
     public void check(boolean isEpochEnding) {
-        boolean watchesDisk = settings.failover().detectsSilence();
+        // A handover makes this server's clients wait for its disk, so it comes only before all clients would.
+        boolean watchesDisk = settings.failover().detectsSilence() && disk.isFarBehind();
         if (isEpochEnding) {
             start(null, Sentence.of("the zxids of its epoch are running out"));
         } else if (watchesDisk && diskLag.isStalled()) {

@@ -50,6 +50,7 @@ public final class Heartbeats {
     private List<ServerId> inSync = List.of();
     private long dueAtNanos = Long.MIN_VALUE;
     private long quorumContactNanos;
+    private boolean hearsNoQuorum;
 
     /// When a voter last reported that it does not follow this leader.
     private long desertedAtNanos = Long.MIN_VALUE;
@@ -129,10 +130,16 @@ public final class Heartbeats {
             withoutQuorum.restart();
         }
         boolean lost = connected ? !isQuorumWith(learner -> !learner.isSilent()) : withoutQuorum.isTooLong();
-        if (lost && connected) {
+        hearsNoQuorum = lost && connected;
+        if (hearsNoQuorum) {
             leaderTimeout.onSilence(null, quorumContactNanos);
         }
         return lost ? Sentence.of("a quorum no longer answers") : null;
+    }
+
+    /// Whether the leader steps down with open links, so that it may be unable to receive.
+    public boolean hearsNoQuorum() {
+        return hearsNoQuorum;
     }
 
     public void onNotification(ServerId from, ElectionNotification notification) {

@@ -48,7 +48,8 @@ final class LearnerSyncThrottler {
         boolean readsLog = learner.isBackup()
                 ? !logUnavailableForBackups.contains(learner.lastZxid())
                 : mayReadLogAfter(learner.lastZxid());
-        return plan instanceof SyncPlan.SearchLog && !readsLog ? new SyncPlan.Snap() : plan;
+        boolean logHasMore = history.durable().isAfter(learner.lastZxid());
+        return plan instanceof SyncPlan.SearchLog && !(readsLog && logHasMore) ? new SyncPlan.Snap() : plan;
     }
 
     /// Whether the log files may be tried for the txns after `zxid`.

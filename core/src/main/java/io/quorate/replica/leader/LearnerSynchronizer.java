@@ -91,14 +91,17 @@ public final class LearnerSynchronizer {
             case SyncPlan.SearchLog() -> {
                 learner.startReadingLog(Learner.Stage.SEARCHING_LOG, learner.lastZxid(), clock.nowNanos());
                 outbox.emit(new Effect.SearchLog(
-                        learner.link(), learner.lastZxid(), last, throttler.maxLogBytes(learner, tree)));
+                        learner.link(),
+                        learner.lastZxid(),
+                        history.appliedAndDurable(),
+                        throttler.maxLogBytes(learner, tree)));
             }
             case SyncPlan.Replay(Zxid from, boolean truncates) -> {
                 send(learner, truncates ? new PeerMessage.Trunc(from) : new PeerMessage.Diff(last));
                 learner.syncDescription(
                         (truncates ? "trunc to %s and the later txns" : "diff of the txns after %s").formatted(from)
                                 + " in the log files");
-                sendLog(learner, from, last);
+                sendLog(learner, from);
             }
             case SyncPlan.Snap() -> {
                 Tree interrupted = unfinished.resumableTreeFor(learner);
@@ -237,7 +240,8 @@ public final class LearnerSynchronizer {
         }
     }
 
-    private void sendLog(Learner learner, Zxid from, Zxid upTo) {
+    private void sendLog(Learner learner, Zxid from) {
+        Zxid upTo = history.appliedAndDurable();
         learner.startReadingLog(Learner.Stage.CATCHING_UP, upTo, clock.nowNanos());
         outbox.emit(new Effect.SendLog(learner.link(), from, upTo));
     }
@@ -249,14 +253,14 @@ public final class LearnerSynchronizer {
             sendCommitted(learner, history.recent().after(sent));
             finish(learner, last);
         } else {
-            sendLog(learner, sent, last);
+            sendLog(learner, sent);
         }
     }
 
     private boolean cacheHasAllAfter(Zxid sent) {
         RecentTxns recent = history.recent();
-        Zxid last = history.tree().zxid();
-        return sent.equals(last) || (!recent.isEmpty() && recent.first().isAtMost(sent));
+        return history.appliedAndDurable().isAtMost(sent)
+                || (!recent.isEmpty() && recent.first().isAtMost(sent));
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {

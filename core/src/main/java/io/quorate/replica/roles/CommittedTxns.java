@@ -58,7 +58,7 @@ final class CommittedTxns {
         }
     }
 
-    /// Applies the durable txns up to `committed`.
+    /// Applies the txns up to `committed`.
     void apply(Zxid committed) {
         history.apply(committed, this::beforeApplying, this::onApplied);
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `onPacket` lists the packets in protocol order. There are three durability rules. The accepted epoch is
 /// durable before ACKEPOCH is sent. The history and then the current epoch are durable before NEWLEADER is
-/// acknowledged. A proposal is durable before it is acknowledged or applied.
+/// acknowledged. A proposal is durable before it is acknowledged.
 public final class Following implements Role {
     private enum Phase {
         CONNECTING,
@@ -165,7 +165,7 @@ public final class Following implements Role {
                 fail(Sentence.of("the epoch is established; reconnects to request a snapshot"));
 
             case Event.Tick ignored
-            when phase == Phase.BROADCAST && context.disk().isStalled() ->
+            when phase == Phase.BROADCAST && mustLeaveForItsDisk() ->
                 fail(Sentence.of("its disk does not complete writes"));
             case Event.EpochsSaved ignored -> onEpochsSaved();
             case Event.LogTruncated ignored -> onLogTruncated();
@@ -234,6 +234,12 @@ public final class Following implements Role {
                         && proposals.committed().isAtMost(history.tree().zxid())
                 ? Looking.after(context, pipeline, successor)
                 : this;
+    }
+
+    /// The leader drops a follower that acknowledges nothing for as long. It expects nothing of an observer.
+    private boolean mustLeaveForItsDisk() {
+        return context.disk().isStalled()
+                && (!role.isObserver() || context.disk().isFarBehind());
     }
 
     /// False while the tree may still be replaced.
@@ -572,12 +578,12 @@ public final class Following implements Role {
         if (phase == Phase.SYNCHRONIZATION) {
             proposals.skipAcksOfCommitted();
         }
-        if (phase.compareTo(Phase.NEW_LEADER_ACKED) >= 0
-                || (phase == Phase.SYNCHRONIZATION && history.hasNoPendingCommands())) {
-            // Also apply during a DIFF, so that a long DIFF does not accumulate in memory.
-            committedTxns.apply(proposals.committed());
+        if (phase == Phase.NEW_LEADER_ACKED || (phase == Phase.SYNCHRONIZATION && history.hasNoPendingCommands())) {
+            // Also apply during a DIFF, so that a long DIFF does not accumulate in memory. No quorum may have it yet.
+            committedTxns.apply(Zxid.min(proposals.committed(), history.durable()));
         }
         if (phase == Phase.BROADCAST) {
+            committedTxns.apply(proposals.committed());
             proposals.acknowledgeFlushed(this::acknowledge);
             committedTxns.releaseReplies();
             observers.startPendingSyncs();

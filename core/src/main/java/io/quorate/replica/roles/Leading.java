@@ -21,6 +21,7 @@ import io.quorate.replica.leader.Learner;
 import io.quorate.replica.leader.LearnerSynchronizer;
 import io.quorate.replica.leader.OutstandingProposals;
 import io.quorate.replica.leader.Restoration;
+import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
@@ -216,7 +217,9 @@ public final class Leading implements Role {
         }
         if (failure != null) {
             outbox.explain(Sentence.of("no longer leads: %s", failure));
-            return new Looking(context, pipeline);
+            return heartbeats.hearsNoQuorum()
+                    ? Looking.afterSilence(context, pipeline)
+                    : new Looking(context, pipeline);
         }
         ServerId successor = handOver.completedTo();
         if (successor == null) {
@@ -523,9 +526,17 @@ public final class Leading implements Role {
 
     /// A successor gives way to an election. An elected leader waits for its disk, because all disks may be slow.
     private boolean mustLeaveForItsDisk() {
-        return phase == Phase.BROADCAST
-                ? context.disk().mustStopServing()
-                : isSuccessor && context.disk().isTooSlowToLead();
+        DiskWatchdog disk = context.disk();
+        if (phase != Phase.BROADCAST) {
+            return isSuccessor && disk.isTooSlowToLead();
+        }
+        return disk.isStalled() && (disk.isFarBehind() || !isUsefulWithoutDisk());
+    }
+
+    /// The followers commit without this server. A standalone one still answers reads and pings: its tree is not
+    /// stale, and its clients have no other server at which to keep their sessions.
+    private boolean isUsefulWithoutDisk() {
+        return settings.standalone() || (!isRestoring && membership.config().isQuorum(heartbeats.inSync()));
     }
 
     private void onBroadcastTick() {

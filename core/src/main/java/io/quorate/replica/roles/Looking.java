@@ -39,6 +39,7 @@ public final class Looking implements Role {
     private boolean isHandOver;
     private boolean electionStarted;
     private boolean hasStalled;
+    private boolean awaitsNotification;
     private boolean enteredReadOnly;
     private long notBeforeNanos = Long.MIN_VALUE;
     private long giveUpAtNanos = Long.MAX_VALUE;
@@ -75,6 +76,14 @@ public final class Looking implements Role {
     static Looking after(ServerContext context, RequestPipeline pipeline, long delayNanos) {
         Looking looking = new Looking(context, pipeline);
         looking.notBeforeNanos = context.clock().nowNanos() + delayNanos;
+        return looking;
+    }
+
+    /// For a leader that hears its followers no more. It has the best history and would win again, even if it cannot
+    /// receive. So it stays out of the election until another server reaches it, or for a while.
+    static Looking afterSilence(ServerContext context, RequestPipeline pipeline) {
+        Looking looking = after(context, pipeline, context.settings().failover().handOverNanos());
+        looking.awaitsNotification = true;
         return looking;
     }
 
@@ -123,10 +132,19 @@ public final class Looking implements Role {
                 && context.oracle().permitsLeadingAlone(election.lastContactNanos());
     }
 
-    /// Whether this server must not answer election notifications, after its disk has stalled. Until its election
+    /// Whether this server must not answer election notifications, after a stall or a silence. Until its election
     /// starts it would report its former role, and others would try to follow a leader that has stepped down.
     public boolean isWithdrawn() {
-        return hasStalled && !electionStarted;
+        return (hasStalled || awaitsNotification) && !electionStarted;
+    }
+
+    /// Call before the election gets a notification.
+    Role onReached() {
+        if (!awaitsNotification || electionStarted) {
+            return this;
+        }
+        notBeforeNanos = Long.MIN_VALUE;
+        return advance();
     }
 
     @Override

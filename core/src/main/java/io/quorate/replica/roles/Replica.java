@@ -212,6 +212,9 @@ public final class Replica {
         if (context.standing().isForeign(from, notification.report())) {
             return;
         }
+        if (role instanceof Looking looking) {
+            transitionTo(looking.onReached());
+        }
         if (adoptNewerConfig(notification)) {
             // Also before, as the new configuration may add or remove this server as a voter.
             transitionTo(role.step(event));

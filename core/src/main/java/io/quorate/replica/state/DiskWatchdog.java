@@ -3,19 +3,14 @@ package io.quorate.replica.state;
 import io.quorate.replica.Settings;
 import java.util.concurrent.TimeUnit;
 
-/// Detects a disk that neither completes nor fails a write. A server applies only txns that are on its own disk,
-/// so it would otherwise serve increasingly stale data.
+/// Detects a disk that neither completes nor fails a write. `docs/decisions/disks-that-hang.md` says what each role
+/// does about it.
 ///
 /// The disk is stalled if a write is pending and nothing completes for `syncLimit`. A slow disk that keeps
 /// completing writes is not stalled, however long its queue is. A truncation or an installation takes time in
 /// proportion to the tree, so storage reports its progress by repeating its last `LogFlushed`.
 public final class DiskWatchdog {
     private static final long IDLE = -1;
-
-    /// Both are below the backlog at which the server stops taking requests, and with them pings.
-    private static final int MAX_LONE_BACKLOG_TXNS = 1000;
-
-    private static final int MAX_LONE_BACKLOG_BYTES = 2 << 20;
 
     private final Settings settings;
     private final History history;
@@ -45,10 +40,9 @@ public final class DiskWatchdog {
             // A gap of more than one tick means that the process was paused; the completion may be the next event.
             waitedNanos += Math.min(clock.nowNanos() - checkedAtNanos, clock.ticksNanos(1));
             if (isStalled()) {
-                outbox.warn(("The disk has not completed a write for %d ms (syncLimit). This server serves no %s"
-                                + " until it does; check the devices of dataLogDir and dataDir")
-                        .formatted(
-                                TimeUnit.NANOSECONDS.toMillis(limitNanos()), mustStopServing() ? "clients" : "writes"));
+                outbox.warn(("The disk has not completed a write for %d ms (syncLimit); check the devices of"
+                                + " dataLogDir and dataDir")
+                        .formatted(TimeUnit.NANOSECONDS.toMillis(limitNanos())));
             }
         }
         checkedAtNanos = clock.nowNanos();
@@ -58,11 +52,9 @@ public final class DiskWatchdog {
         return waitedNanos > 0 && waitedNanos >= limitNanos();
     }
 
-    /// A standalone server goes on answering reads and pings: nothing is committed without it, so its tree is not
-    /// stale, and its clients have no other server at which to keep their sessions.
-    public boolean mustStopServing() {
-        return isStalled()
-                && !(settings.standalone() && history.isBacklogWithin(MAX_LONE_BACKLOG_TXNS, MAX_LONE_BACKLOG_BYTES));
+    /// Whether so many txns wait for the disk that this server will soon take no more.
+    public boolean isFarBehind() {
+        return history.backlogBytes() > settings.maxBacklogBytes();
     }
 
     /// For how long a write has been pending without any completion. A rewrite computes between its disk operations,
@@ -71,7 +63,7 @@ public final class DiskWatchdog {
         return history.isRewriting() && !isStalled() ? 0 : waitedNanos;
     }
 
-    /// Whether the disk has completed nothing for the leader's timeout, so that this server should not lead.
+    /// Whether the disk has completed nothing for the leader's timeout, so that this server should not take over.
     public boolean isTooSlowToLead() {
         return isStalled()
                 || (settings.failover().detectsSilence()

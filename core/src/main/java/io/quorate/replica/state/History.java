@@ -20,16 +20,20 @@ import org.jspecify.annotations.Nullable;
 
 /// This server's history: the logged txns, their durability, and the tree that results from them.
 ///
-/// It enforces two rules. A txn is applied only when it is durable on this server. And the last zxid that the
-/// server reports to others is durable, not merely received.
+/// The tree may be ahead of this server's disk, but only by txns that a quorum has. The last zxid that the server
+/// reports to others is durable, not merely received.
 public final class History {
     /// A txn that is logged but not applied. On the leader, `applied` is the result computed for the proposal.
     private record Entry(LoggedTxn txn, @Nullable Applied applied) {}
+
+    /// What a queued txn takes beside its bytes, as the storage queue counts it.
+    private static final int TXN_OVERHEAD_BYTES = 512;
 
     private final Outbox outbox;
     private final RecentTxns recent;
     private final RecentChanges recentChanges;
     private final ArrayDeque<Entry> pending = new ArrayDeque<>();
+    private final ArrayDeque<LoggedTxn> unflushed = new ArrayDeque<>();
 
     /// Lets the txns of a batch share their pages: on the leader when they are proposed, elsewhere when applied.
     private final TreeDraft draft = new TreeDraft();
@@ -42,6 +46,7 @@ public final class History {
     private Zxid lastMove;
 
     private long loggedBytes;
+    private long unflushedBytes;
     private long acceptedEpoch;
     private long currentEpoch;
 
@@ -123,6 +128,11 @@ public final class History {
         return durable;
     }
 
+    /// The last txn that is both applied and durable. The log files end here or later; the cache has the rest.
+    public Zxid appliedAndDurable() {
+        return Zxid.min(tree.zxid(), durable);
+    }
+
     public long acceptedEpoch() {
         return acceptedEpoch;
     }
@@ -146,13 +156,9 @@ public final class History {
         return pendingRewrites > 0;
     }
 
-    /// Whether the txns that are logged and not applied stay within both limits.
-    boolean isBacklogWithin(int txns, long bytes) {
-        return pending.size() <= txns
-                && pending.stream()
-                                .mapToLong(entry -> entry.txn().encoded().length)
-                                .sum()
-                        <= bytes;
+    /// The memory of the txns that wait for the disk.
+    long backlogBytes() {
+        return unflushedBytes + (long) TXN_OVERHEAD_BYTES * unflushed.size();
     }
 
     /// The number of results that storage has reported.
@@ -181,6 +187,8 @@ public final class History {
         pending.addLast(new Entry(txn, applied));
         lastLogged = txn.zxid();
         loggedBytes += txn.encoded().length;
+        unflushed.addLast(txn);
+        unflushedBytes += txn.encoded().length;
         outbox.emit(new Effect.Append(txn));
     }
 
@@ -217,6 +225,8 @@ public final class History {
 
     private void resetTo(Tree other) {
         pending.clear();
+        unflushed.clear();
+        unflushedBytes = 0;
         recent.clear();
         draft.close();
         tree = other;
@@ -250,6 +260,16 @@ public final class History {
     public void onFlushed(Zxid zxid) {
         completions++;
         durable = zxid;
+        while (!unflushed.isEmpty() && unflushed.getFirst().zxid().isAtMost(zxid)) {
+            unflushedBytes -= unflushed.removeFirst().encoded().length;
+        }
+        cacheWhatTheFilesLack();
+    }
+
+    private void cacheWhatTheFilesLack() {
+        int ahead = unflushed.size() - pending.size();
+        // The txn before them shows where they continue a learner's history.
+        recent.keepAtLeast(ahead > 0 ? ahead + 1 : 0);
     }
 
     public void onEpochsSaved(long accepted, long current) {
@@ -292,14 +312,14 @@ public final class History {
 
     // ---- applying
 
-    /// Applies the durable txns up to `committed`, in order.
+    /// Applies the txns up to `committed`, in order. A quorum must have those that are not durable here.
     ///
     /// @param before called with each zxid before its txn becomes visible to clients
     public void apply(Zxid committed, Consumer<Zxid> before, BiConsumer<LoggedTxn, Applied> onApplied) {
         while (!pending.isEmpty()) {
             Entry entry = pending.getFirst();
             Zxid zxid = entry.txn().zxid();
-            if (zxid.isAfter(committed) || zxid.isAfter(durable)) {
+            if (zxid.isAfter(committed)) {
                 return;
             }
             before.accept(zxid);
@@ -308,6 +328,7 @@ public final class History {
                     ? entry.applied()
                     : draft.open(tree).apply(entry.txn().header(), entry.txn().txn());
             tree = applied.tree();
+            cacheWhatTheFilesLack();
             recent.add(entry.txn());
             recentChanges.add(zxid, applied.changes());
             if (SessionMove.isLoggedBy(entry.txn())) {

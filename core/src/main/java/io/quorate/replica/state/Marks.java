@@ -137,7 +137,7 @@ final class Marks {
     ///
     /// @return whether the own mark has changed
     boolean advance() {
-        Zxid applied = history.tree().zxid();
+        Zxid applied = history.appliedAndDurable();
         Zxid reached = applied.epoch() < history.currentEpoch() ? Zxid.startOf(history.currentEpoch()) : applied;
         if (isOwnCurrent && reached.equals(own().zxid())) {
             return false;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The txn cache: the last txns of this server's history, without gaps, for learners that were briefly
 /// disconnected. It keeps `minCount` txns, and more as long as the total is within `maxBytes`. `limitBytes` is a
-/// hard limit that only a single txn may exceed.
+/// hard limit that only a single txn may exceed, or those that {@link #keepAtLeast} asks for.
 ///
 /// The txns are stored serialized, in chunks. There are tens of thousands and few are ever read, so as objects
 /// they would dominate the garbage collection cost of a write. Large txns keep their original array to avoid a
@@ -39,6 +39,7 @@ public final class RecentTxns {
     /// garbage collector.
     private byte @Nullable [] spare;
 
+    private int keptCount;
     private int count;
     private long bytes;
     private Zxid last = Zxid.UNKNOWN;
@@ -147,8 +148,13 @@ public final class RecentTxns {
         evictChunks();
     }
 
+    /// Keeps the newest `txns` whatever their size, until the next call.
+    public void keepAtLeast(int txns) {
+        keptCount = txns;
+    }
+
     private boolean exceedsLimits(int txns, long txnBytes) {
-        return (txns > minCount && txnBytes > maxBytes) || (txns > 1 && txnBytes > limitBytes);
+        return txns > keptCount && ((txns > minCount && txnBytes > maxBytes) || (txns > 1 && txnBytes > limitBytes));
     }
 
     /// Evicts the chunks in which even the last txn is beyond the limits. This reads none of their bytes, which

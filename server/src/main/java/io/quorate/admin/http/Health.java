@@ -27,7 +27,7 @@ public final class Health {
     /// Whether the replica still processes events; if not, the server needs a restart. A server that waits for
     /// its disk counts as alive, because a restart would not help.
     public boolean isAlive() {
-        return stats.diskCondition().isLoopFlushing() || stats.isResponsive();
+        return stats.isResponsive();
     }
 
     /// Whether clients can read and write here.
@@ -65,6 +65,13 @@ public final class Health {
                 .with("uptime", stats.uptimeMillis()));
     }
 
+    private static String effectOfStall(Status status) {
+        if (!status.serving()) {
+            return ", so no clients are served.";
+        }
+        return status.standalone() ? ", so no writes are served." : ". Clients are served until too many txns wait.";
+    }
+
     private List<String> problems() {
         Status status = stats.status();
         List<String> problems = new ArrayList<>();
@@ -72,8 +79,7 @@ public final class Health {
             problems.add("The server is stopping.");
         }
         if (stats.diskCondition().isStalled()) {
-            problems.add("The disk has not completed a write within syncLimit, so no "
-                    + (status.serving() && status.standalone() ? "writes" : "clients") + " are served.");
+            problems.add("The disk has not completed a write within syncLimit" + effectOfStall(status));
         } else if (status.readOnly()) {
             problems.add("There is no leader, so clients can only read.");
         } else if (status.holding()) {

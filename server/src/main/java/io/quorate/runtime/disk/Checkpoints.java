@@ -54,6 +54,7 @@ final class Checkpoints {
                 break;
             }
             if (roll.end().isAtMost(tree.zxid())) {
+                snapshots.awaitLogged(tree);
                 return onSnapshotThread(() -> work.run(roll, tree));
             }
             Thread.sleep(POLL_MILLIS);

@@ -5,6 +5,7 @@ import io.quorate.admin.DiskCondition.Housekeeping;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;
+import io.quorate.model.Zxid;
 import io.quorate.replica.Event;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 /// failure of either is logged and does not stop the server.
 public final class SnapshotThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Snapshot");
+    private static final long POLL_MILLIS = 10;
+    private static final int MAX_POLLS = 1000;
 
     private final DataDirectory directory;
     private final Consumer<Event> done;
@@ -128,12 +131,25 @@ public final class SnapshotThread {
     ///
     /// @throws IOException if the snapshot cannot be written
     public SnapshotExport export(Tree tree) throws IOException, InterruptedException {
+        awaitLogged(tree);
         return call(() -> {
             long began = System.nanoTime();
             SnapshotExport export = directory.export(tree);
             recordSnapshot(tree, began);
             return export;
         });
+    }
+
+    /// The tree may be ahead of the disk. After a crash, a snapshot of it would leave a gap in the log.
+    ///
+    /// @throws IOException if the disk does not catch up soon
+    void awaitLogged(Tree tree) throws IOException, InterruptedException {
+        for (int poll = 0; tree.zxid().isAfter(Zxid.max(directory.log().durable(), Zxid.ZERO)); poll++) {
+            if (poll == MAX_POLLS) {
+                throw new IOException("the disk has not written the txns up to " + tree.zxid() + " yet");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
     }
 
     /// Runs `work` on this thread, and waits for it. A failure does not stop the server.

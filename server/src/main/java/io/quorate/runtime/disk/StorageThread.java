@@ -22,23 +22,15 @@ import org.slf4j.LoggerFactory;
 ///
 /// All queued commands form one batch of {@link StorageWork}. New commands queue up while a batch runs, so
 /// batches grow with the load and a single txn is not delayed.
-///
-/// A hand-off to this thread and back takes about as long as a flush on a fast disk. So an otherwise idle
-/// caller may flush on its own thread; see {@link #canExecuteInline}.
 public final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
     /// Back-pressure: above this many queued bytes, the replica takes no more requests. The replica also keeps
     /// a decoded copy of each txn, so the queue costs twice this much heap.
-    private static final long LIMIT_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 128L << 20);
+    public static final long LIMIT_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 128L << 20);
 
     /// The size of a batch. It is small enough that the mailbox has room again after a few flushes.
     private static final long BATCH_BYTES = 2L << 20;
-
-    /// A batch with more txns indicates load, so it goes to the storage thread.
-    private static final int MAX_INLINE_TXNS = 2;
-
-    private static final long MAX_INLINE_FLUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /// The memory overhead of a queued command. On a leader, it includes a version of the tree.
     private static final int ITEM_BYTES = 512;
@@ -50,8 +42,6 @@ public final class StorageThread {
     private final Mailbox<Effect.StorageCommand> mailbox = new Mailbox<>(LIMIT_BYTES, StorageThread::weightBytes);
     private final StorageQueue<Effect.StorageCommand> queue = new StorageQueue<>(mailbox);
     private final Thread thread;
-
-    private volatile long lastFlushNanos;
 
     /// When the oldest queued command was added; 0 if none is queued. A race may record a later command instead.
     private volatile long oldestNanos;
@@ -114,32 +104,6 @@ public final class StorageThread {
         queue.addTask(task);
     }
 
-    /// Whether the caller should execute `commands` itself: they are few appends, and the disk is fast and idle.
-    public boolean canExecuteInline(List<Effect.StorageCommand> commands) {
-        return !commands.isEmpty()
-                && commands.size() <= MAX_INLINE_TXNS
-                && lastFlushNanos < MAX_INLINE_FLUSH_NANOS
-                && queue.isIdle()
-                && areAppends(commands);
-    }
-
-    private static boolean areAppends(List<Effect.StorageCommand> commands) {
-        for (Effect.StorageCommand command : commands) {
-            if (!(command instanceof Effect.Append)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Executes the commands on the calling thread, which must be the thread that calls {@link #add}. Allowed
-    /// only if {@link #canExecuteInline} returns true.
-    public void executeInline(List<Effect.StorageCommand> commands) {
-        long began = System.nanoTime();
-        storageWork.execute(commands);
-        recordMetrics(commands.size(), began);
-    }
-
     private static long weightBytes(Effect.StorageCommand command) {
         return command instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + txn.encoded().length : ITEM_BYTES;
     }
@@ -163,7 +127,6 @@ public final class StorageThread {
         long began = System.nanoTime();
         Zxid durable = directory.log().flush();
         long tookNanos = System.nanoTime() - began;
-        lastFlushNanos = tookNanos;
         measurements.recordDuration(Metric.FSYNCTIME, tookNanos);
         measurements.txnTimes().reached(Stage.FLUSHED, durable.value());
         if (tookNanos > flushWarningNanos) {

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the replica's effects in order, by passing them to the transport and to storage. Runs on the
-/// replica thread. It blocks only for an inline flush on a fast disk, and only if that delays no other client.
+/// replica thread, and never waits for the disk: if that hangs, clients must still be answered.
 public final class EffectExecutor {
     private final ClientListener clients;
     private final ClientPortBinding clientPortBinding;
@@ -55,17 +55,14 @@ public final class EffectExecutor {
         return storage.hasRoom();
     }
 
-    /// The latest time at which {@link #execute(List, boolean)} must be called again, even without new effects.
+    /// The latest time at which {@link #execute(List)} must be called again, even without new effects.
     long wakeAtNanos() {
         return clients.wakeAtNanos();
     }
 
     /// Messages to clients and peers are flushed together at the end.
-    ///
-    /// @param mayFlushInline whether an inline flush would delay at most one client
-    /// @return whether the log was flushed inline
     @SuppressWarnings("IfChainToSwitch") // the effects of reads and writes must not pay for the general switch
-    boolean execute(List<Effect> effects, boolean mayFlushInline) {
+    void execute(List<Effect> effects) {
         for (int i = 0; i < effects.size(); i++) {
             Effect effect = effects.get(i);
             if (effect instanceof Effect.SendToClient send) {
@@ -79,21 +76,14 @@ public final class EffectExecutor {
             }
         }
         metrics.endBatch();
-        boolean inline = mayFlushInline && storage.canExecuteInline(storageCommands);
-        if (!inline) {
-            storage.add(storageCommands);
-        }
+        storage.add(storageCommands);
+        storageCommands.clear();
         if (peers != null) {
             // Peers first: they work on their packets while the replies are written.
             peers.quorum().flush();
             peers.quorum().pauseReading(!storage.hasRoom());
         }
         clients.flush();
-        if (inline) {
-            stats.diskCondition().flushOnLoop(() -> storage.executeInline(storageCommands));
-        }
-        storageCommands.clear();
-        return inline;
     }
 
     private void execute(Effect.SendToClient send) {

@@ -1,6 +1,5 @@
 package io.quorate.runtime.loop;
 
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
 import io.quorate.replica.Status;
@@ -42,16 +41,12 @@ public final class ReplicaLoop implements ReplicaAccess {
     private final FatalErrorHandler fatalErrors;
     private final Effects effects = new Effects();
     private final BatchSizer batchSizer = new BatchSizer();
-    private final ActiveClients activeClients = new ActiveClients();
 
     /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
     private long wakeUpNanos = Long.MAX_VALUE;
 
     /// Also set during each step, so it stays set if the step throws and the replica is never used again.
     private boolean stopped;
-
-    /// Whether the last batch has flushed the log on this thread, so that its completion is in the inbox.
-    private boolean flushedInline;
 
     public ReplicaLoop(
             Replica replica,
@@ -74,7 +69,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         eventLoop.execute(() -> guarded(() -> {
             long nowNanos = System.nanoTime();
             replica.start(new Event.Tick(nowNanos, System.currentTimeMillis()), effects);
-            finishBatch(nowNanos);
+            finishBatch();
             scheduleWakeUp();
             inbox.setWakeUp(() -> eventLoop.execute(this::runIteration));
         }));
@@ -109,10 +104,6 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     private void runIteration() {
         guarded(this::work);
-        if (flushedInline) {
-            // The reply need not wait for another poll of the sockets.
-            guarded(this::work);
-        }
         if (!stopped && inbox.hasMore(takesRequests())) {
             eventLoop.executeNextIteration(this::runIteration);
         }
@@ -145,7 +136,6 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     private void batch(List<Event> events) {
         long began = System.nanoTime();
-        activeClients.record(events, began);
         replica.step(new Event.Tick(began, System.currentTimeMillis()), effects);
         for (int i = 0; i < events.size(); i++) {
             if (i % PREFETCH_EVENTS == 0) {
@@ -153,7 +143,7 @@ public final class ReplicaLoop implements ReplicaAccess {
             }
             replica.step(events.get(i), i + 1 < events.size() ? events.get(i + 1) : null, effects);
         }
-        finishBatch(began);
+        finishBatch();
         long tookNanos = System.nanoTime() - began;
         if (!events.isEmpty() && events.getFirst() instanceof Event.ClientRequest) {
             // Measure only batches of client events. Events from peers and storage come first in a batch, and
@@ -163,7 +153,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         metrics.recordBatch(events.size(), tookNanos);
     }
 
-    private void finishBatch(long beganNanos) {
+    private void finishBatch() {
         // Publish first: a client that gets a reply and then queries the status must not see an older state.
         Status now = replica.status();
         Tree tree = replica.tree();
@@ -171,12 +161,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         stats.publish(now, tree);
         metrics.onStatus(now);
         metrics.onTree(tree);
-        // With learners, an inline flush would delay the processing of their acks. And if it hangs, the loop does too:
-        // that needs other servers, at which the clients keep their sessions.
-        boolean mayFlushInline = now.state() != ServerState.LEADING
-                && now.learners().connected() == 0
-                && activeClients.hasAtMostOne(beganNanos);
-        flushedInline = executor.execute(effects.drain(), mayFlushInline);
+        executor.execute(effects.drain());
     }
 
     /// Schedules a wake-up only if it is earlier than the pending one. Waking too early is harmless.

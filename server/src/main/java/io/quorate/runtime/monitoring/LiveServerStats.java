@@ -36,7 +36,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -95,10 +94,7 @@ public final class LiveServerStats implements ServerStats {
         this.recentEvents = recentEvents;
         this.initialConfiguration = Secrets.redactFile(text(config.file()));
         this.disk = new DiskUsage(config);
-        this.diskCondition = new DiskCondition(
-                Duration.ofMillis(
-                        (long) config.timing().tickMillis() * config.timing().syncLimitTicks()),
-                System::nanoTime);
+        this.diskCondition = new DiskCondition();
         this.status = initialReplica.status();
         this.tree = initialReplica.tree();
         this.lastBackupMillis = initialReplica.lastBackupMillis();

@@ -29,7 +29,7 @@ final class StorageChecksTest {
     private static final Instant NOW = Instant.parse("2026-01-10T00:00:00Z");
 
     private final Measurements measurements = new Measurements();
-    private final DiskCondition disk = DiskCondition.healthy();
+    private final DiskCondition disk = new DiskCondition();
     private final DiskCheck diskCheck = new DiskCheck(disk, InstantSource.fixed(NOW));
 
     private static List<String> at(long seconds, ConditionCheck check) {

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Lincheck switches between the storage thread and the replica's loop, which both use the log without a lock.
+/// Lincheck switches between the storage thread and the replica's loop, which stops it.
 @Tag("long")
 final class StorageInterleavingsTest {
     private static final int INTERLEAVINGS = 1000;
 
     @Test
-    void txnsAreLoggedInOrderByWhicheverThread() {
+    void allThatWasQueuedBeforeTheCloseIsDone() {
         Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
             Mailbox<Integer> mailbox = new Mailbox<>(1, _ -> 1);
             StorageQueue<Integer> queue = new StorageQueue<>(mailbox);
@@ -27,15 +27,10 @@ final class StorageInterleavingsTest {
             AtomicInteger last = new AtomicInteger();
             Consumer<Integer> log = txn -> last.compareAndSet(txn - 1, txn);
             AtomicInteger tasks = new AtomicInteger();
-            queue.add(List.of(1));
 
             concurrently(() -> queue.serve(1, txns -> txns.forEach(log)), () -> {
-                if (queue.isIdle()) {
-                    log.accept(2);
-                } else {
-                    queue.add(List.of(2));
-                }
                 queue.addTask(tasks::incrementAndGet);
+                queue.add(List.of(1, 2));
                 mailbox.close();
             });
 
@@ -45,8 +40,8 @@ final class StorageInterleavingsTest {
     }
 
     @Test
-    void aCommandThatCountsAsDoneTooEarlyIsFound(@TempDir Path scratch) throws Exception {
-        new Fault(StorageQueue.class, "executor.accept(commands);", "pending.set(0); executor.accept(commands);")
-                .assertFoundBy(getClass(), "txnsAreLoggedInOrderByWhicheverThread", scratch);
+    void aWakeUpThatEndsTheThreadIsFound(@TempDir Path scratch) throws Exception {
+        new Fault(StorageQueue.class, "commands.isEmpty() && mailbox.isDrained();", "commands.isEmpty();")
+                .assertFoundBy(getClass(), "allThatWasQueuedBeforeTheCloseIsDone", scratch);
     }
 }

@@ -38,7 +38,7 @@ final class StorageThreadTest {
     private final List<Event> told = new CopyOnWriteArrayList<>();
     private final List<Integer> exitCodes = new CopyOnWriteArrayList<>();
     private final FatalErrorHandler fatalErrors = new FatalErrorHandler(exitCodes::add);
-    private final DiskCondition condition = DiskCondition.healthy();
+    private final DiskCondition condition = new DiskCondition();
     private DataDirectory directory;
     private SnapshotThread snapshots;
     private StorageThread storage;
@@ -66,30 +66,6 @@ final class StorageThreadTest {
         carryOut();
 
         assertThat(told).containsExactly(new Event.LogFlushed(Zxid.of(1, 3)));
-    }
-
-    @Test
-    void callerMayFlushInlineWhileTheQueueIsEmpty() throws InterruptedException {
-        List<Effect.StorageCommand> first = List.of(new Effect.Append(txn(1, 1)));
-        assertThat(storage.canExecuteInline(first)).isTrue();
-        storage.executeInline(first);
-        assertThat(told).containsExactly(new Event.LogFlushed(Zxid.of(1, 1)));
-
-        storage.add(List.of(new Effect.Append(txn(1, 2))));
-        assertThat(storage.canExecuteInline(List.of(new Effect.Append(txn(1, 3)))))
-                .isFalse();
-        carryOut();
-        assertThat(told).endsWith(new Event.LogFlushed(Zxid.of(1, 2)));
-    }
-
-    @Test
-    void onlySmallBatchesAreFlushedInline() {
-        assertThat(storage.canExecuteInline(List.of())).isFalse();
-        assertThat(storage.canExecuteInline(List.of(new Effect.SaveEpochs(2, 1))))
-                .isFalse();
-        assertThat(storage.canExecuteInline(List.of(
-                        new Effect.Append(txn(1, 1)), new Effect.Append(txn(1, 2)), new Effect.Append(txn(1, 3)))))
-                .isFalse();
     }
 
     @Test

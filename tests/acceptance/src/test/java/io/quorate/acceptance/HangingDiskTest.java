@@ -20,16 +20,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A disk whose fsync never returns. Its server stops serving, reports why, and recovers when the disk does.
+/// A disk whose fsync never returns. Its server reports that, serves while it can, and recovers when the disk does.
 final class HangingDiskTest {
-    private static final Map<String, String> SETTINGS = Map.of("syncLimit", "8", "admin.enableServer", "true");
+    private static final Map<String, String> SETTINGS = Map.of("syncLimit", "2", "admin.enableServer", "true");
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
     @Test
-    void aLeaderWhoseDiskHangsIsReplacedAndItsClientsSeeTheNewValue() throws Exception {
-        replaceLeader(0);
+    void aLeaderWhoseDiskHangsServesUntilItIsFarBehind() throws Exception {
+        replaceLeader(20);
     }
 
     /// The followers' clients write more than the leader's heap holds.
@@ -49,14 +49,15 @@ final class HangingDiskTest {
         writer.create("/large");
         StockClient reader = testbed.closing(StockClient.connect(leader));
         reader.create("/value", new byte[] {1});
-        reader.zk().getData("/value", true, null);
 
         disk.hang();
-        Eventually.passes("the followers commit", () -> writer.zk().setData("/value", new byte[] {2}, -1));
+        reader.zk().setData("/value", new byte[] {2}, -1);
+        awaitReport(leader);
+        assertThat(reader.zk().getData("/value", true, null)).containsExactly(2);
+        assertThat(reader.events().states()).doesNotContain(KeeperState.Disconnected);
         for (int i = 0; i < largeWrites; i++) {
             Eventually.passes("a large write", () -> writer.zk().setData("/large", new byte[1_000_000], -1));
         }
-        awaitReport(leader);
         reader.awaitEvent(KeeperState.Disconnected);
         Eventually.passes("the others go on", () -> writer.zk().setData("/value", new byte[] {3}, -1));
         assertThat(Http.get(leader.adminPort(), "/ready").statusCode()).isEqualTo(503);
@@ -96,7 +97,7 @@ final class HangingDiskTest {
     }
 
     @Test
-    void aFollowerAndAnObserverWhoseDisksHangStopServing() throws Exception {
+    void aFollowerAndAnObserverWhoseDisksHangAnswerAndThenReportIt() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);
         for (Member member : ensemble.members()) {
@@ -108,14 +109,17 @@ final class HangingDiskTest {
                 learners.stream().map(HangingDisk::new).map(testbed::closing).toList();
         ensemble.startLedBy(3);
         StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
+        StockClient atFollower = testbed.closing(StockClient.connect(ensemble.member(2)));
+        StockClient atObserver = testbed.closing(StockClient.connect(ensemble.member(4)));
 
         for (HangingDisk disk : disks) {
             disk.hang();
         }
-        writer.create("/value");
+        atFollower.create("/value");
         for (Member learner : learners) {
             awaitReport(learner);
         }
+        atObserver.create("/value/later");
 
         for (HangingDisk disk : disks) {
             disk.resume();
@@ -126,7 +130,6 @@ final class HangingDiskTest {
         assertThat(writer.events().states()).doesNotContain(KeeperState.Disconnected);
     }
 
-    /// With a single active client and a fast disk, a follower would flush on its event loop.
     @Test
     void aStandaloneServerReportsThatItsDiskHangsAndKeepsItsOtherClients() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, SETTINGS);
@@ -136,9 +139,6 @@ final class HangingDiskTest {
         StockClient client = testbed.closing(StockClient.connect(server));
         StockClient reader = testbed.closing(StockClient.connect(server));
         client.create("/value", new byte[] {1});
-        for (int i = 0; i < 20; i++) {
-            client.zk().setData("/value", new byte[] {1}, -1);
-        }
 
         disk.hang();
         client.zk().setData("/value", new byte[] {2}, -1, (_, _, _, _) -> {}, null);
@@ -146,7 +146,8 @@ final class HangingDiskTest {
         assertThat(server.ask("ruok")).isEqualTo("imok");
         assertThat(reader.zk().getData("/value", false, null)).containsExactly(1);
         Eventually.passes(
-                "the log reports it", () -> assertThat(server.logAfter(0)).contains("serves no writes"));
+                "the log reports it",
+                () -> assertThat(server.logAfter(0)).contains("The disk has not completed a write"));
 
         disk.resume();
         awaitRecovery(server);

@@ -122,7 +122,7 @@ final class LockUsers implements LockClient.Observer {
     public void onDisconnected(LockClient client) {
         boolean hasLed = nowMillis() - ledAtMillis.getOrDefault(client.server(), 0L) < 1000;
         if (isMild && !(hasLed && client.isImpatient())) {
-            throw new InvariantViolation("I-UNDISTURBED", "short pauses have disconnected %s", client);
+            throw new InvariantViolation("I-UNDISTURBED", "short faults have disconnected %s", client);
         }
     }
 
@@ -168,7 +168,7 @@ final class LockUsers implements LockClient.Observer {
 
     private void checkRole(Machine machine, Status status) {
         if (isMild && status.epoch() > MAX_MILD_EPOCHS) {
-            throw new InvariantViolation("I-UNDISTURBED", "short pauses have caused epoch %s", status.epoch());
+            throw new InvariantViolation("I-UNDISTURBED", "short faults have caused epoch %s", status.epoch());
         }
         if (status.state() == ServerState.LEADING) {
             ledAtMillis.put(machine.id(), nowMillis());

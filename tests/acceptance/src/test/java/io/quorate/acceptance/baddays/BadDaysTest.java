@@ -68,14 +68,14 @@ final class BadDaysTest {
             }
             // A stall of the machine can hit one ensemble only. It is no excuse for two owners.
             open = rows.values().stream()
-                    .filter(row -> !row.failures().isEmpty() && !row.failures().contains(Column.TWO_OWNERS))
+                    .filter(row -> !row.worse().isEmpty() && !row.worse().contains(Column.TWO_OWNERS))
                     .map(Row::schedule)
                     .toList();
         }
 
         assertThat(rows.values().stream()
-                        .filter(row -> !row.failures().isEmpty())
-                        .map(row -> row.schedule().name() + " " + row.failures()))
+                        .filter(row -> !row.worse().isEmpty())
+                        .map(row -> row.schedule().name() + " " + row.worse()))
                 .as("where Quorate is worse; see %s", REPORT)
                 .isEmpty();
     }

@@ -10,16 +10,6 @@ import java.util.stream.Stream;
 
 /// The results of one schedule, for one system or for both.
 record Row(Schedule schedule, Map<Flavor, Result> results) {
-    /// The columns that fail the test. A server applies no txn before its own disk has it. So if that disk
-    /// hangs, its clients wait and move, while those of ZooKeeper notice nothing. The table shows that.
-    List<Column> failures() {
-        boolean hangs = schedule.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.HANGING_DISK);
-        List<Column> known = List.of(Column.DISCONNECTS, Column.FAILED_REQUESTS, Column.LONGEST_WAIT);
-        return worse().stream()
-                .filter(column -> !(hangs && known.contains(column)))
-                .toList();
-    }
-
     /// The columns in which Quorate is worse. Empty unless both systems have run.
     List<Column> worse() {
         Result quorate = results.get(Flavor.QUORATE);

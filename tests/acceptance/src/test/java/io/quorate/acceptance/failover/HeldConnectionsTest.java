@@ -158,13 +158,13 @@ final class HeldConnectionsTest {
     }
 
     @Test
-    void aLeaderWhoseDiskHangsHandsOver() throws Exception {
+    void aLeaderWhoseDiskHangsHandsOverBeforeItsQueueIsFull() throws Exception {
         handOverAfter(HangingDisk::hang, "its disk does not complete writes");
     }
 
     @Test
     @Tag("long")
-    void aLeaderWhoseDiskStaysSlowHandsOver() throws Exception {
+    void aLeaderWhoseDiskStaysSlowHandsOverWhenItsQueueIsFull() throws Exception {
         handOverAfter(HangingDisk::slowDown, "its disk is far slower");
     }
 
@@ -177,13 +177,17 @@ final class HeldConnectionsTest {
         LeaderChange.moveTo(leader);
         loads.awaitProgress();
 
+        StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
+        writer.create("/large");
+
         fault.accept(disk);
+        Eventually.passes("the leader hands over, and logs the reason", () -> {
+            writer.zk().setData("/large", new byte[1_000_000], -1);
+            assertThat(leader.logAfter(0)).containsPattern("hands over the leadership to \\d: " + reason);
+        });
 
         Member _ = Ensemble.leaderAmong(ensemble.allExcept(leader));
         loads.awaitProgress();
-        Eventually.passes(
-                "the leader logs the reason",
-                () -> assertThat(leader.logAfter(0)).containsPattern("hands over the leadership to \\d: " + reason));
         disk.resume();
         ensemble.awaitServing();
         loads.finish();

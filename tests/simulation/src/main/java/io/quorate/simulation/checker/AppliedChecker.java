@@ -66,14 +66,16 @@ final class AppliedChecker {
             throw new InvariantViolation(
                     "I-PREFIX", "server %s goes from %s to %s, which does not follow it", server, before, now);
         }
-        checkOnDisk(server, now);
+        if (!now.isCommitted() && !server.isBroadcasting()) {
+            checkOnDisk(server, now);
+        }
     }
 
     private static void checkOnDisk(TrackedServer server, TxnHistory now) {
         if (!server.appliesAhead() && !server.disk().history().contains(now)) {
             throw new InvariantViolation(
                     "I-NO-APPLY-AHEAD",
-                    "server %s has applied %s, but its disk holds %s",
+                    "server %s has applied %s, which no quorum has, but its disk holds %s",
                     server,
                     now,
                     server.disk().history());
@@ -91,7 +93,6 @@ final class AppliedChecker {
         }
         if (!sequence.isOpen()) {
             commits.commit(server, applied);
-            checkOnDisk(server, applied);
             sequence.begin(applied.zxid());
         } else if (!applied.zxid().equals(sequence.last())) {
             commits.commit(server, applied);

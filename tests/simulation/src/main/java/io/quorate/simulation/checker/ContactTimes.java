@@ -1,20 +1,15 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Tracks, on a server's own clock, when it last heard from its leader or from each learner, and how long it
-/// has been waiting for its disk.
+/// Tracks, on a server's own clock, when it last heard from its leader or from each learner.
 final class ContactTimes {
     private long tickedAtNanos = Long.MIN_VALUE;
     private long graceUntilNanos = Long.MIN_VALUE;
     private long awakeNanos;
     private long leaderContactNanos;
-    private Zxid appended = Zxid.UNKNOWN;
-    private boolean awaitsFlush;
-    private long diskContactNanos;
     private final Map<ServerId, Long> learnerContactNanos = new HashMap<>();
 
     /// Advances the time. After a pause, a server cannot tell whether its peers were silent. So neither the
@@ -47,26 +42,7 @@ final class ContactTimes {
         return heard == null ? Long.MAX_VALUE : awakeNanos - heard;
     }
 
-    void appended(Zxid zxid) {
-        appended = zxid;
-        if (!awaitsFlush) {
-            awaitsFlush = true;
-            diskContactNanos = awakeNanos;
-        }
-    }
-
-    void flushed(Zxid zxid) {
-        awaitsFlush &= appended.isAfter(zxid);
-        diskContactNanos = awakeNanos;
-    }
-
-    /// How long a txn has been waiting without any flush completing.
-    long diskSilenceNanos() {
-        return awaitsFlush ? awakeNanos - diskContactNanos : 0;
-    }
-
     void reset() {
-        awaitsFlush = false;
         tickedAtNanos = Long.MIN_VALUE;
         graceUntilNanos = Long.MIN_VALUE;
         learnerContactNanos.clear();

@@ -5,7 +5,7 @@ import io.quorate.simulation.report.InvariantViolation;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
-/// I-STALE-BOUND: a server that has lost its quorum, or whose disk has stalled, must stop serving.
+/// I-STALE-BOUND: a server that has lost its quorum must stop serving.
 final class StalenessChecker {
     /// A leader checks its quorum once per tick, and drops a silent learner half a tick after its timeout.
     private static final int LEADERS_SLACK_TICKS = 2;
@@ -27,15 +27,6 @@ final class StalenessChecker {
 
     /// Called when a server sends a message to a client.
     void onReply(TrackedServer server) {
-        long diskSilence = server.contact().diskSilenceNanos();
-        // Nothing is committed without a lone server, so its tree cannot be stale.
-        if (servers.size() > 1 && !server.appliesAhead() && diskSilence > syncLimitTicks * tickNanos) {
-            throw new InvariantViolation(
-                    "I-STALE-BOUND",
-                    "server %s replies to a client, but its disk has flushed nothing for %s ms",
-                    server,
-                    TimeUnit.NANOSECONDS.toMillis(diskSilence));
-        }
         if (server.state() == ServerState.LEADING) {
             onLeaderReply(server);
         } else if (server.state() == ServerState.FOLLOWING || server.state() == ServerState.OBSERVING) {

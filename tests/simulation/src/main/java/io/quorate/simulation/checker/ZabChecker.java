@@ -196,8 +196,6 @@ public final class ZabChecker implements SimulationListener {
         ServerState before = server.state();
         if (event instanceof Event.Tick(long nowNanos, long _)) {
             staleness.ticked(server, nowNanos);
-        } else if (event instanceof Event.LogFlushed(Zxid zxid)) {
-            server.contact().flushed(zxid);
         }
         messages.onEvent(server, event);
         for (Effect effect : effects) {
@@ -313,7 +311,6 @@ public final class ZabChecker implements SimulationListener {
     }
 
     private void append(TrackedServer server, LoggedTxn txn) {
-        server.contact().appended(txn.zxid());
         DiskChecker disk = server.disk();
         TxnHistory end = disk.pendingHistory();
         if (server.isEstablished()) {

@@ -15,6 +15,7 @@ public final class BadDays {
 
     private static final int DAY_MILLIS = 120_000;
     private static final int CALM_START_MILLIS = 5000;
+    private static final int SHORT_HANG_MILLIS = 8000;
     private static final int LONG_FAULT_MILLIS = 14_000;
 
     private BadDays() {}
@@ -23,13 +24,22 @@ public final class BadDays {
         return plan.clients() == 0;
     }
 
-    /// Whether the only faults are short pauses.
+    /// Whether the only faults are short pauses, or disks that hang for less than `syncLimit`.
     public static boolean isMild(Plan plan) {
         return isBadDay(plan)
-                && plan.actions().stream()
-                        .allMatch(action -> action.actionType() == ActionType.START
-                                || (action.actionType() == ActionType.FREEZE
-                                        && action.argument(1) <= SHORT_PAUSE_MILLIS));
+                && plan.actions().stream().allMatch(action -> switch (action.actionType()) {
+                    case START, REPAIR_DISK -> true;
+                    case FREEZE -> action.argument(1) <= SHORT_PAUSE_MILLIS;
+                    case SLOW_DISK -> isRepairedSoon(plan, action.atMillis());
+                    default -> false;
+                });
+    }
+
+    private static boolean isRepairedSoon(Plan plan, long fromMillis) {
+        return plan.actions().stream()
+                .anyMatch(action -> action.actionType() == ActionType.REPAIR_DISK
+                        && action.atMillis() > fromMillis
+                        && action.atMillis() <= fromMillis + SHORT_HANG_MILLIS);
     }
 
     static Plan of(long seed, int servers, RandomGenerator random) {
@@ -40,11 +50,12 @@ public final class BadDays {
         settings.latencyMicros = random.nextBoolean() ? 300 : 10_000;
         PlanBuilder builder = new PlanBuilder(random, settings.build());
         builder.add(0, ActionType.START, 0);
-        int kind = random.nextInt(3);
+        int kind = random.nextInt(4);
         for (long at = CALM_START_MILLIS; at < DAY_MILLIS; ) {
             at += switch (kind) {
                 case 0 -> pauseLeader(builder, at);
                 case 1 -> changeLeader(builder, at);
+                case 2 -> hangDisk(builder, at);
                 default -> loseServer(builder, at);
             };
         }
@@ -57,6 +68,12 @@ public final class BadDays {
     private static long pauseLeader(PlanBuilder builder, long at) {
         builder.add(at, ActionType.FREEZE, 0, builder.random().nextInt(600, SHORT_PAUSE_MILLIS));
         return builder.random().nextInt(4000, 12_000);
+    }
+
+    private static long hangDisk(PlanBuilder builder, long at) {
+        builder.add(at, ActionType.SLOW_DISK, builder.serverOrLeader(), DiskFaults.STALLED);
+        builder.add(at + builder.random().nextInt(1000, SHORT_HANG_MILLIS), ActionType.REPAIR_DISK, 0);
+        return SHORT_HANG_MILLIS + CALM_START_MILLIS;
     }
 
     /// The server is back before the next one ends, so a quorum always has the expiry times in memory.

@@ -148,8 +148,10 @@ final class ServerProcess {
         GuardSettings guards = new GuardSettings(
                 setting.guards().healsFromPeers(), machine.memoryLimitBytes(), machine.memoryLimitBytes());
         long startMillis = directory.recordStart(machine.clock().wallMillis());
-        Replica replica =
-                new Replica(settings.with(setting.failover()).with(guards), configurations, recovered, startMillis);
+        // The txns are small, so with the real limit no disk would ever be far behind.
+        long maxBacklogBytes = 256L * setting.recentTxns();
+        settings = settings.with(setting.failover()).with(guards).withMaxBacklogBytes(maxBacklogBytes);
+        Replica replica = new Replica(settings, configurations, recovered, startMillis);
         return new ServerProcess(
                 world, machine, new ServerLogic.QuorateReplica(replica), directory, recovered, configurations);
     }

@@ -7,6 +7,7 @@ import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
 import static io.quorate.simulation.checker.ScriptedEnsemble.down;
 import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -173,13 +174,13 @@ class AgreementTest {
     }
 
     @Test
-    void aTreeHoldsNothingThatIsNotOnItsOwnDisk() {
+    void aTreeMayHoldCommittedTxnsThatAreNotOnItsOwnDisk() {
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.flush(LEADER, txn);
         ensemble.logAndAck(ONE, txn);
         ensemble.commit(txn);
         ensemble.receiveProposal(TWO, txn);
-        assertViolates("I-NO-APPLY-AHEAD", () -> ensemble.receiveCommit(TWO, txn));
+        assertThatCode(() -> ensemble.receiveCommit(TWO, txn)).doesNotThrowAnyException();
     }
 
     @Test

@@ -35,6 +35,11 @@ final class HandOverScenarioTest {
         return ensemble(_ -> {});
     }
 
+    /// A simulated server's limit for the txns that wait for its disk follows from the size of its cache.
+    private static Scenario withoutRoomForBacklog() {
+        return ensemble(settings -> settings.recentTxns = 1);
+    }
+
     private static Scenario withZooKeeperAsServer1() {
         return ensemble(settings -> {
             settings.others = new ZooKeeperPeers(0b001, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
@@ -116,8 +121,8 @@ final class HandOverScenarioTest {
     }
 
     @Test
-    void aLeaderWhoseDiskStallsHandsOverInAboutASecond() {
-        Scenario scenario = ensemble();
+    void aLeaderWhoseDiskStallsAndIsFarBehindHandsOverInAboutASecond() {
+        Scenario scenario = withoutRoomForBacklog();
         ScriptedClient client = scenario.client(1);
         BooleanSupplier hasVoted = scenario.watchAll(Match.votes());
 
@@ -131,8 +136,8 @@ final class HandOverScenarioTest {
     }
 
     @Test
-    void aLeaderWhoseDiskStaysSlowHandsOverOnce() {
-        Scenario scenario = ensemble();
+    void aLeaderWhoseDiskStaysSlowAndIsFarBehindHandsOverOnce() {
+        Scenario scenario = withoutRoomForBacklog();
         scenario.faults().slowDisk(3, SLOW);
 
         write(scenario, scenario.client(1), 80);
@@ -146,7 +151,7 @@ final class HandOverScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {SLOW, 10 * SLOW})
     void nobodyHandsOverIfAllDisksAreSlow(int times) {
-        Scenario scenario = ensemble();
+        Scenario scenario = withoutRoomForBacklog();
         ScriptedClient client = scenario.client(1);
         for (int server : scenario.allServers()) {
             scenario.faults().slowDisk(server, times);

@@ -496,6 +496,7 @@ final class Scenario {
         } else {
             runWithTrace(() -> checked.endFaultsAndRecover(new Clients(0, environment, world.randomStreams())));
         }
+        until("the disks have caught up", () -> Arrays.stream(members()).allMatch(this::isDiskUpToDate));
         Tree first = tree(members()[0]);
         boolean onlyOurs = world.setting().others().areFaulty();
         for (int server : members()) {
@@ -506,6 +507,11 @@ final class Scenario {
             assertThat(tree(server).digest()).isEqualTo(first.digest());
             assertThat(disk(server).tree().zxid()).isEqualTo(first.zxid());
         }
+    }
+
+    private boolean isDiskUpToDate(int server) {
+        return (machine(server).isForeign() && world.setting().others().areFaulty())
+                || disk(server).tree().zxid().equals(tree(server).zxid());
     }
 
     void assertConvergesWith(String... paths) {

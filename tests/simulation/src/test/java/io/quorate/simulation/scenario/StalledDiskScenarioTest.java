@@ -10,12 +10,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StalledDiskScenarioTest {
     private static final int STALLED = 10_000_000;
 
-    /// I-STALE-BOUND: the followers' ACKs commit txns that the leader cannot apply. Unless it steps down, its
-    /// clients read stale data for as long as its disk stalls.
+    /// The followers commit without it, until too many txns wait for its disk.
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void aLeaderWhoseDiskHangsIsReplacedAndComesBackWithItsDisk(int servers) {
-        Scenario scenario = Scenario.of(servers).startAll();
+        Scenario scenario =
+                Scenario.of(servers, settings -> settings.recentTxns = 1).startAll();
         int former = scenario.leader();
         int[] others = scenario.others(former);
         ScriptedClient reader = scenario.client(former);
@@ -24,7 +24,7 @@ final class StalledDiskScenarioTest {
 
         scenario.faults().slowDisk(former, STALLED);
         writer.create("/committed");
-        assertThat(reader.exists("/committed")).isFalse();
+        assertThat(reader.exists("/committed")).isTrue();
         int next = scenario.awaitLeader(others);
         scenario.awaitServing(others);
         assertThat(reader.connectTo(next).exists("/committed")).isTrue();

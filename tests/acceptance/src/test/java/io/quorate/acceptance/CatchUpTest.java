@@ -134,7 +134,7 @@ final class CatchUpTest {
 
     @Test
     void aFrozenLeaderIsReplacedAfterSyncLimitAndComesBackAsAFollower() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Map.of("syncLimit", "6", "leaderTimeoutMillis", "0"));
+        Ensemble ensemble = testbed.ensemble(3, Map.of("syncLimit", "2", "leaderTimeoutMillis", "0"));
         Member old = ensemble.member(3).asProcess();
         ensemble.startLedBy(3);
         List<Member> others = ensemble.followers();

@@ -37,7 +37,7 @@ final class DataCentersTest {
     void observersInAnotherDataCenterRejoinAfterAPartition() throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(
                 new Ensemble.Plan(Collections.nCopies(5, QUORATE), 5, Set.of(4, 5)),
-                Map.of("syncLimit", "6", "readonlymode.enabled", "true"));
+                Map.of("syncLimit", "2", "readonlymode.enabled", "true"));
         ensemble.start();
         List<Member> here = ensemble.members().subList(0, 3);
         List<Member> there = ensemble.members().subList(3, 5);

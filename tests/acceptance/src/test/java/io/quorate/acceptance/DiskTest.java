@@ -31,9 +31,9 @@ final class DiskTest {
                 3,
                 Map.of(
                         "initLimit",
-                        "12",
+                        "3",
                         "syncLimit",
-                        "8",
+                        "2",
                         "snapCount",
                         "5000",
                         "preAllocSize",
@@ -83,9 +83,9 @@ final class DiskTest {
                 3,
                 Map.of(
                         "initLimit",
-                        "12",
+                        "3",
                         "syncLimit",
-                        "8",
+                        "2",
                         "snapCount",
                         "200",
                         "preAllocSize",

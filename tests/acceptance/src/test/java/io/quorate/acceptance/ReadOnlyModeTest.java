@@ -38,7 +38,7 @@ final class ReadOnlyModeTest {
                 "localSessionsUpgradingEnabled",
                 Boolean.toString(localSessions),
                 "syncLimit",
-                "6");
+                "2");
     }
 
     private static void awaitState(StockClient client, States state) {
@@ -104,6 +104,8 @@ final class ReadOnlyModeTest {
     void aReaderMovesToAServerThatHasALeaderAsSoonAsItFindsOne() throws Exception {
         var quick = new HashMap<>(settings(true));
         quick.put("tickTime", "200");
+        quick.put("initLimit", "40");
+        quick.put("syncLimit", "6");
         Ensemble ensemble = testbed.proxiedEnsemble(3, quick).start();
         Member lonely = ensemble.followers().getFirst();
         ensemble.proxies().partition(List.of(lonely), ensemble.allExcept(lonely));

@@ -28,7 +28,7 @@ final class TwoServersTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void oneGoesOnAloneIfItsOracleAllows(Flavor leaving) throws Exception {
-        Ensemble ensemble = testbed.ensemble(List.of(leaving, QUORATE), Map.of("syncLimit", "6"));
+        Ensemble ensemble = testbed.ensemble(List.of(leaving, QUORATE), Map.of("syncLimit", "2"));
         for (Member member : ensemble.members()) {
             setOracle(member, "0");
             member.configure("oraclePath=" + oracle(member));

@@ -26,9 +26,6 @@ import java.util.stream.Stream;
 final class Trial implements AutoCloseable {
     /// The values of the sample configuration of both systems, and the defaults that the harness would override.
     private static final Map<String, String> SHIPPED = Map.of(
-            "tickTime", "2000",
-            "initLimit", "10",
-            "syncLimit", "5",
             "minSessionTimeout", "4000",
             "maxSessionTimeout", "40000");
 

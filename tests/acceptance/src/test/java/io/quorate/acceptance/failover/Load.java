@@ -16,8 +16,8 @@ interface Load extends AutoCloseable {
         var settings = new HashMap<>(Map.of(
                 "maxSessionTimeout", Integer.toString(SESSION_MILLIS),
                 "maxClientHoldMillis", Integer.toString(SESSION_MILLIS),
-                "initLimit", "1200",
-                "syncLimit", "1200",
+                "initLimit", "300",
+                "syncLimit", "300",
                 "admin.enableServer", "true"));
         settings.putAll(more);
         return settings;

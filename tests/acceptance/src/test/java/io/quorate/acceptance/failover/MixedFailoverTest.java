@@ -3,18 +3,24 @@ package io.quorate.acceptance.failover;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.TcpProxy;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +46,7 @@ final class MixedFailoverTest {
         Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors), Load.settings(more));
         for (Member member : ensemble.members()) {
             if (member.flavor() != QUORATE) {
-                member.configure("admin.enableServer=false\ninitLimit=60\nsyncLimit=30");
+                member.configure("admin.enableServer=false\ninitLimit=10\nsyncLimit=5");
             }
         }
         return ensemble;
@@ -106,5 +112,35 @@ final class MixedFailoverTest {
         loads.addCounters(ensemble.member(1));
         loads.survive(List.of(LeaderChange.REQUEST, LeaderChange.STOP), ensemble, ensemble.member(3));
         finish(ensemble);
+    }
+
+    /// The leader drops the writes that arrive after its handover, so it must not answer the syncs behind them.
+    @Test
+    @Tag("long")
+    void aZooKeeperFollowerRepliesInOrderDuringAHandover() throws Exception {
+        Ensemble ensemble =
+                ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of()).startLedBy(3);
+        try (var threads = Executors.newSingleThreadExecutor()) {
+            for (int round = 0; round < 20; round++) {
+                ensemble.awaitServing();
+                try (var session = new RawSession(ensemble.member(2), Load.SESSION_MILLIS)) {
+                    Future<?> client = threads.submit(() -> writeAndSyncUntilClosed(session));
+                    LeaderChange.moveTo(ensemble.member(round % 2 == 0 ? 1 : 3));
+                    client.get();
+                }
+            }
+        }
+    }
+
+    private static void writeAndSyncUntilClosed(RawSession session) {
+        var write = new SetDataRequest("/", new byte[0], -1);
+        assertThatIOException().isThrownBy(() -> {
+            while (true) {
+                int first = session.send(OpCode.setData, out -> write.serialize(out, ""));
+                int second = session.send(OpCode.sync, out -> out.writeString("/", ""));
+                session.replyTo(first);
+                session.replyTo(second);
+            }
+        });
     }
 }

@@ -27,7 +27,7 @@ final class ProxiedElectionTest {
 
     @BeforeEach
     void createEnsemble() {
-        ensemble = testbed.proxiedEnsemble(3, Map.of("initLimit", "7200"));
+        ensemble = testbed.proxiedEnsemble(3, Map.of("initLimit", "1800"));
         ensemble.proxies().disableRetries();
         follower = ensemble.member(1);
         leader = ensemble.member(2);

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The servers of one ensemble, on loopback.
 public final class Ensemble implements AutoCloseable {
-    /// Short ticks allow short sessions. The limits last as long as the shipped ones, and failover is as shipped.
+    /// The servers' timing is as shipped. Only clients get a wider choice of session timeouts.
     private static final Map<String, String> SETTINGS = Map.of(
-            "tickTime", "500",
-            "initLimit", "40",
-            "syncLimit", "20",
+            "tickTime", "2000",
+            "initLimit", "10",
+            "syncLimit", "5",
             "minSessionTimeout", "1000",
             "maxSessionTimeout", "60000",
             "maxClientCnxns", "0",

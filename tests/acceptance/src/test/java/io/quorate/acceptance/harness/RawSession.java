@@ -72,10 +72,25 @@ public final class RawSession implements AutoCloseable {
     }
 
     private Reply ask(int requestXid, int type, Body body) throws IOException {
+        send(requestXid, type, body);
+        return replyTo(requestXid);
+    }
+
+    /// Sends a request without waiting, and returns its xid.
+    public int send(int type, Body body) throws IOException {
+        send(++xid, type, body);
+        return xid;
+    }
+
+    private void send(int requestXid, int type, Body body) throws IOException {
         send(out -> {
             new RequestHeader(requestXid, type).serialize(out, "");
             body.write(out);
         });
+    }
+
+    /// The next reply, which must be that to this request.
+    public Reply replyTo(int requestXid) throws IOException {
         BinaryInputArchive in = receive();
         var reply = new ReplyHeader();
         reply.deserialize(in, "");

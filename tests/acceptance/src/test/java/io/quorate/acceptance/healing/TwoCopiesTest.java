@@ -61,7 +61,7 @@ final class TwoCopiesTest {
             Path _ = new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG).applyTo(victim.data(), victim.data());
             before.putAll(checksums(victim));
             // A damaged server waits this long for a quorum before it ends.
-            victim.configure("initLimit=2");
+            victim.configure("initLimit=1");
         }
 
         ensemble.members().forEach(Member::start);

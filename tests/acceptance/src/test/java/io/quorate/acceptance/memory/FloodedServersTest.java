@@ -29,7 +29,6 @@ final class FloodedServersTest {
     private static final Map<String, String> SETTINGS = Map.of(
             "maxClientCnxns", "0",
             "forceSnapshotSync", "true",
-            "tickTime", "2000",
             "maxSessionTimeout", "60000",
             "autopurge.purgeInterval", "1");
 

@@ -46,7 +46,7 @@ final class SmallHeapsTest {
 
     @Test
     void migrateRefusesAndServersThatAreReplacedByHandStillGrow() throws Exception {
-        Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("tickTime", "2000"));
+        Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of());
         ensemble.members().forEach(member -> member.setEnvironment("_JAVA_OPTIONS", "-Xmx256m"));
         ensemble.start();
         write(ensemble.leader(), "/old", 114);
@@ -79,8 +79,8 @@ final class SmallHeapsTest {
 
     @Test
     void aSmallObserverStopsServingWhileTheEnsembleGrows() throws Exception {
-        Ensemble ensemble = testbed.ensemble(
-                new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4)), Map.of("tickTime", "1000"));
+        Ensemble ensemble =
+                testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4)), Map.of());
         ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", member.id() == 4 ? "64" : "512"));
         ensemble.start();
         Member observer = ensemble.member(4);

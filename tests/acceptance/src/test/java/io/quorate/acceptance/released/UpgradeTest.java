@@ -37,9 +37,6 @@ final class UpgradeTest {
 
     /// The sample configuration and the defaults, in place of the tests' usual settings.
     private static final Map<String, String> SHIPPED = Map.of(
-            "tickTime", "2000",
-            "initLimit", "10",
-            "syncLimit", "5",
             "minSessionTimeout", "4000",
             "maxSessionTimeout", "40000",
             "maxClientCnxns", "60");

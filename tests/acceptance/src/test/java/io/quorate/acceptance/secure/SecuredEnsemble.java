@@ -83,9 +83,9 @@ final class SecuredEnsemble implements AutoCloseable {
 
     private List<String> serverLines(Server self) throws Exception {
         List<String> lines = new ArrayList<>(List.of(
-                "tickTime=500",
-                "initLimit=60",
-                "syncLimit=30",
+                "tickTime=2000",
+                "initLimit=10",
+                "syncLimit=5",
                 "maxSessionTimeout=60000",
                 "4lw.commands.whitelist=*",
                 "admin.serverPort=" + self.adminPort(),

@@ -39,6 +39,8 @@ final class Servers {
     private static final Set<Integer> CLEAN_EXITS = Set.of(0, 143);
 
     private static final Map<String, String> SETTINGS = Map.of(
+            "tickTime", "500",
+            "initLimit", "40",
             "syncLimit", "10",
             "reconfigEnabled", "true",
             "admin.enableServer", "true",

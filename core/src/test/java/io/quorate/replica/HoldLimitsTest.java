@@ -39,15 +39,15 @@ class HoldLimitsTest {
     }
 
     @Test
-    void holdEndsAfterAThirdOfTheSessionTimeoutOrTheMaximum() {
+    void holdEndsWhenAThirdOfTheSessionTimeoutIsLeftOrAtTheMaximum() {
         ensemble.begin();
         TestClient patient = ensemble.open(1, 30_000);
         TestClient hasty = ensemble.open(1, 6000);
         ensemble.silent.addAll(List.of(patient, hasty));
         ensemble.kill(2, 3);
 
-        assertThat(ensemble.passUntil(() -> !hasty.isConnected())).isEqualTo(2000);
-        assertThat(ensemble.passUntil(() -> !patient.isConnected())).isEqualTo(3000);
+        assertThat(ensemble.passUntil(() -> !hasty.isConnected())).isEqualTo(4000);
+        assertThat(ensemble.passUntil(() -> !patient.isConnected())).isEqualTo(1000);
         assertThat(patient.closedBecause).isEqualTo("no leader was found in time");
         assertThat(ensemble.status(1).holding()).isFalse();
         assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class)).containsExactly(new Effect.HoldEnded(5000, 0, 2, 0));
@@ -68,7 +68,8 @@ class HoldLimitsTest {
         int held = ensemble.passUntil(() -> !client.isConnected());
 
         assertThat(untilHeld).isGreaterThan(500);
-        assertThat(untilHeld + held).isBetween(1800, 2000);
+        // The last confirmed ping was up to half a second before the partition.
+        assertThat(untilHeld + held).isBetween(3500, 4000);
     }
 
     @Test

@@ -95,6 +95,19 @@ class SilentLeaderTest {
         assertThat(ensemble.leaders).hasSize(2);
     }
 
+    @Test
+    void leaderThatCannotReceiveForAMomentKeepsItsBusyClients() {
+        ensemble.begin();
+        TestClient client = ensemble.open(3, 6000);
+        ensemble.network.block(1, 3);
+        ensemble.network.block(2, 3);
+        ensemble.pass(2500);
+        ensemble.heal();
+        ensemble.passUntil(ensemble::allServe);
+
+        assertThat(client.isConnected()).isTrue();
+    }
+
     /// The others are not done when it takes part again.
     @Test
     void leaderThatCannotReceiveIsReplacedLongBeforeInitLimit() {

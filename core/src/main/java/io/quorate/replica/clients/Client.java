@@ -211,6 +211,11 @@ final class Client {
         sendUntilNanos = untilNanos;
     }
 
+    /// `Long.MIN_VALUE` if the leader confirms nothing.
+    long lastConfirmedRequestNanos() {
+        return sendUntilNanos == Long.MAX_VALUE ? Long.MIN_VALUE : Math.min(confirmedNanos, lastRequestNanos);
+    }
+
     /// Whether a quorum knows of the client's last request.
     boolean isConfirmed() {
         return confirmedNanos >= lastRequestNanos;

@@ -32,10 +32,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The transport limits the number and the size of the held requests, as they count as requests in flight.
 final class Hold {
-    /// A client is held for this part of its session timeout. An idle client may have used another third before, so
-    /// one third is left to reach another server.
-    private static final int SESSION_TIMEOUT_DIVISOR = 3;
-
     /// Connect requests wait only for a quick election, because their clients could try another server.
     private static final long HANDSHAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -98,19 +94,27 @@ final class Hold {
         closeIf(
                 client -> client.queue().stream().anyMatch(pending -> pending.request() instanceof Request.SetWatches),
                 "the leader was lost while the client restored its watches");
-        // After a pause of this server or a grown timeout, that third is used up, but the next leader is near.
-        long minNanos = settings.failover().leaderTimeoutNanos();
         clients.all().stream()
                 .map(client -> new Deadline(
-                        Math.min(
-                                startedAtNanos + maxNanos,
-                                Math.max(
-                                        Math.max(sessionsRenewedNanos, client.openedAtNanos())
-                                                + client.timeoutNanos() / SESSION_TIMEOUT_DIVISOR,
-                                        startedAtNanos + Math.min(minNanos, client.timeoutNanos() / 6))),
+                        Math.min(startedAtNanos + maxNanos, heldUntilNanos(client, sessionsRenewedNanos, settings)),
                         client.connection()))
                 .sorted(Comparator.comparingLong(Deadline::nanos))
                 .forEach(deadlines::add);
+    }
+
+    /// A third of the session timeout must be left to reach another server.
+    private long heldUntilNanos(Client client, long sessionsRenewedNanos, Settings settings) {
+        long thirdNanos = client.timeoutNanos() / 3;
+        // An idle client may have used another third before the leader last heard of this server.
+        long idleNanos = Math.max(sessionsRenewedNanos, client.openedAtNanos()) + thirdNanos;
+        // Others have more time, but should not spend it here if the leader has been gone for long.
+        long confirmedNanos = Math.min(
+                client.lastConfirmedRequestNanos() + 2 * thirdNanos,
+                sessionsRenewedNanos
+                        + TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis()));
+        // After a pause of this server or a grown timeout, that time is used up, but the next leader is near.
+        long minNanos = settings.failover().leaderTimeoutNanos();
+        return Math.max(Math.max(idleNanos, confirmedNanos), startedAtNanos + Math.min(minNanos, thirdNanos / 2));
     }
 
     /// A connect request in flight starts again. If its session was created, the session expires unused.

@@ -26,9 +26,9 @@ import java.util.concurrent.TimeUnit;
 /// I-HOLD-SILENT: a server without a leader sends its clients nothing, not even the reply to a ping. Only clients
 /// that were told of the read-only mode are served.
 ///
-/// I-HOLD-BOUND: a connection is held for at most the configured time, and at most a third of its session timeout
-/// after the leader last learned of the server's sessions, or else for a sixth. It is not kept if its client has been
-/// silent for two thirds. All times are on the server's clock.
+/// I-HOLD-BOUND: a connection is held for at most the configured time, and until a third of its session timeout is
+/// left, or else for a sixth. It is not kept if its client has been silent for two thirds.
+/// All times are on the server's clock.
 ///
 /// I-REPLY-ONCE: no request of a kept connection is forgotten.
 final class HoldChecker implements SimulationListener {
@@ -192,10 +192,13 @@ final class HoldChecker implements SimulationListener {
 
     private void checkDeadlines(ServerId server, Tracked tracked) {
         tracked.connections.forEach((id, connection) -> {
+            long activeNanos = Math.max(
+                    Math.min(connection.lastRequestNanos, tracked.lastServedNanos),
+                    Math.max(tracked.renewedNanos, connection.openedAtNanos) - connection.timeoutNanos / 3);
             long deadlineNanos = Math.min(
                     tracked.lastServedNanos + maxHoldNanos,
                     Math.max(
-                            Math.max(tracked.renewedNanos, connection.openedAtNanos) + connection.timeoutNanos / 3,
+                            activeNanos + connection.timeoutNanos * 2 / 3,
                             tracked.lastServedNanos + Math.min(minHoldNanos, connection.timeoutNanos / 6)));
             if (!connection.readOnly && tracked.nowNanos > deadlineNanos) {
                 throw new InvariantViolation(

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class ZnodePath {
     public static final String ROOT = "/";
 
+    /// A `sync` of this path fails with NONODE while the server's disk has made no progress since the client
+    /// connected. No other request shows that, and ZooKeeper takes it for an ordinary `sync`.
+    public static final String DISK_PROBE = "/zookeeper/quorate-disk";
+
     /// The system znodes. Every tree has them, and they cannot be deleted.
     private static final Set<String> SYSTEM_PATHS = Set.of(ROOT, "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
 

@@ -2,8 +2,12 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ErrorCode;
+import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
+import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -44,6 +48,23 @@ final class StalledDiskTest {
         assertThat(writer.isConnected()).isTrue();
         assertThat(lockstep.leaders).hasSize(1);
         assertThat(lockstep.server(server).running().isDiskStalled()).isEqualTo(stallMillis > 10_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aProbeFailsUntilTheDiskHasWritten(long server) {
+        LockstepEnsemble lockstep = new LockstepEnsemble(3);
+        lockstep.begin();
+        lockstep.stuckDisks.add(server);
+        TestClient prober = lockstep.open(server);
+        Request probe = new Request.PathOnly(OpCode.SYNC, ZnodePath.DISK_PROBE);
+
+        assertThat(lockstep.call(prober, probe).error()).isEqualTo(ErrorCode.NO_NODE);
+        lockstep.pass(3000);
+        assertThat(lockstep.call(prober, probe).error()).isEqualTo(ErrorCode.NO_NODE);
+        lockstep.stuckDisks.clear();
+        lockstep.settle();
+        assertThat(lockstep.call(prober, probe).error()).isEqualTo(ErrorCode.OK);
     }
 
     /// The txns that the leader's files lack come from its cache, however small that is.

@@ -8,6 +8,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.installation.ServerRelease;
 import io.quorate.model.SessionId;
+import io.quorate.model.ZnodePath;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.session.Credentials;
@@ -26,10 +27,16 @@ import org.jspecify.annotations.Nullable;
 /// @param session its id begins with that of the server; `NONE` if no session was opened
 /// @param config the members of the ensemble; null unless the server is a member and in sync
 /// @param obstacle why this command cannot check the running server, and what to do; empty if it can
+/// @param flushes whether it is in sync and its disk works; only then does it count for a quorum
 record Contact(
-        RunningServer server, SessionId session, @Nullable EnsembleConfig config, String obstacle) {
+        RunningServer server, SessionId session, @Nullable EnsembleConfig config, String obstacle, boolean flushes) {
     private static final int TIMEOUT_MILLIS = 3_000;
+    private static final int POLL_MILLIS = 100;
     private static final String CONFIG = "/zookeeper/config";
+
+    Contact(RunningServer server, SessionId session, @Nullable EnsembleConfig config, String obstacle) {
+        this(server, session, config, obstacle, config != null);
+    }
 
     /// Blocks until the server has replied or timed out.
     static Contact make(ServerAddress address, ServerSessions sessions) throws InterruptedException {
@@ -65,10 +72,10 @@ record Contact(
                 if (credentials != null) {
                     Client.await(credentials.sendWith(client));
                 }
-                Client.await(client.sync("/"));
+                boolean flushes = syncAndAwaitDisk(client);
                 byte[] text = Client.await(client.getData(CONFIG, false)).data();
                 EnsembleConfig config = ConfigLines.parse(text == null ? "" : new String(text, StandardCharsets.UTF_8));
-                return new Contact(server, client.sessionId(), config, "");
+                return new Contact(server, client.sessionId(), config, "", flushes);
             }
             obstacle = state == ConnectionState.AUTH_FAILED ? obstacle(Failure.AUTH_FAILED) : "";
         } catch (RequestException e) {
@@ -77,6 +84,22 @@ record Contact(
             obstacle = "its " + CONFIG + " is invalid: " + e.getMessage() + ".";
         }
         return new Contact(server, client.sessionId(), null, obstacle);
+    }
+
+    /// Returns false if the server's disk makes no progress in time.
+    private static boolean syncAndAwaitDisk(Client client) throws InterruptedException {
+        for (int poll = 0; poll < TIMEOUT_MILLIS / POLL_MILLIS; poll++) {
+            try {
+                Client.await(client.sync(ZnodePath.DISK_PROBE));
+                return true;
+            } catch (RequestException e) {
+                if (e.failure() != Failure.NO_NODE) {
+                    throw e;
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+        }
+        return false;
     }
 
     private static String obstacle(@Nullable Failure failure) {
@@ -103,10 +126,13 @@ record Contact(
         return server.version().filter(ServerRelease::isQuorate).isPresent();
     }
 
-    /// Why it is not in sync, as the rest of a sentence that begins with its name.
+    /// Why it does not count for a quorum, as the rest of a sentence that begins with its name.
     String problem() {
         if (!obstacle.isEmpty()) {
             return "cannot be checked";
+        }
+        if (isInSync()) {
+            return "completes no flush within " + TIMEOUT_MILLIS / 1000 + " s";
         }
         if (!server.answersAtAll()) {
             return "does not reply";

@@ -226,7 +226,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
         return members().stream()
                 .filter(Member::votes)
                 .map(Member::server)
-                .filter(id -> contactOf(id).filter(Contact::isInSync).isPresent())
+                .filter(id -> contactOf(id).filter(Contact::flushes).isPresent())
                 .toList();
     }
 
@@ -260,7 +260,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
     /// What is wrong with each server that is not in sync, as one clause.
     String problems() {
         return contacts.stream()
-                .filter(contact -> !contact.isInSync())
+                .filter(contact -> !contact.flushes())
                 .filter(contact -> idOf(contact).filter(inSync()::contains).isEmpty())
                 .map(contact -> contact.address() + " " + contact.problem())
                 .collect(Collectors.joining(", "));

@@ -3,6 +3,7 @@ package io.quorate.replica.clients;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Invariant;
 import io.quorate.model.OpCode;
+import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.operation.FeatureNodes;
 import io.quorate.operation.Growth;
@@ -19,6 +20,7 @@ import io.quorate.protocol.txn.SessionMove;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ServerContext;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Replies {
     private final Settings settings;
     private final History history;
+    private final DiskWatchdog disk;
     private final Membership membership;
     private final LocalSessions localSessions;
     private final ConnectedClients clients;
@@ -59,6 +62,7 @@ final class Replies {
         this.memory = memory;
         settings = context.settings();
         history = context.history();
+        disk = context.disk();
         membership = context.membership();
         localSessions = context.localSessions();
         this.clients = clients;
@@ -96,6 +100,8 @@ final class Replies {
         } else if (client.isReadOnly() && needsLeader(request)) {
             audit.onReply(client, request, ErrorCode.NOT_READ_ONLY, null);
             send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
+        } else if (isDiskProbe(request) && !disk.hasProgressedSince(client.openedAtNanos())) {
+            send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NO_NODE));
         } else if (memory.refuses(client, request)) {
             if (clients.isConnected(client)) {
                 audit.onReply(client, request, Growth.ERROR, null);
@@ -121,6 +127,12 @@ final class Replies {
             audit.onReply(client, request, outcome.error(), null);
             send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
         }
+    }
+
+    private static boolean isDiskProbe(Request request) {
+        return request instanceof Request.PathOnly(OpCode op, String path)
+                && op == OpCode.SYNC
+                && ZnodePath.DISK_PROBE.equals(path);
     }
 
     private static boolean needsLeader(Request request) {

@@ -52,6 +52,11 @@ public final class DiskWatchdog {
         return waitedNanos > 0 && waitedNanos >= limitNanos();
     }
 
+    /// Whether the disk is idle, or has completed something after this time.
+    public boolean hasProgressedSince(long nanos) {
+        return completions == IDLE || (!isStalled() && checkedAtNanos - waitedNanos > nanos);
+    }
+
     /// Whether so many txns wait for the disk that this server will soon take no more.
     public boolean isFarBehind() {
         return history.backlogBytes() > settings.maxBacklogBytes();

@@ -2,6 +2,7 @@ package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Command;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.HangingDisk;
@@ -52,6 +53,10 @@ final class HangingDiskTest {
 
         disk.hang();
         reader.zk().setData("/value", new byte[] {2}, -1);
+        // This takes three seconds of the syncLimit that the test waits for anyway.
+        Command.Outcome canStop = testbed.quorate("status", "--can-stop", "1", "--server", ensemble.connectString());
+        assertThat(canStop.exitCode()).as(canStop.toString()).isEqualTo(1);
+        assertThat(canStop.out()).contains(leader.address() + " completes no flush");
         awaitReport(leader);
         assertThat(reader.zk().getData("/value", true, null)).containsExactly(2);
         assertThat(reader.events().states()).doesNotContain(KeeperState.Disconnected);

@@ -45,6 +45,23 @@ class EpochStartTest {
         assertThat(ensemble.explanations(2)).contains(STEPS_DOWN);
     }
 
+    /// Server 2 never gets the vote of server 1, which follows it.
+    @Test
+    void followerLeavesACandidateThatFollowsAnotherLeader() {
+        ensemble.guards = new GuardSettings(true, 0);
+        ensemble.network.block(1, 2);
+        ensemble.network.losesDials = true;
+        ensemble.start(1);
+        ensemble.start(2);
+        ensemble.passUntil(() -> ensemble.status(1).state() == ServerState.FOLLOWING);
+        ensemble.start(3);
+        ensemble.passUntilServing(2, 3);
+
+        assertThat(ensemble.explanations(1)).contains("no longer follows 2: server 2 has 3 as its leader");
+        ensemble.heal();
+        assertThat(ensemble.passUntilServing(1)).isLessThan(1000);
+    }
+
     @Test
     void leaderStaysWhileOtherElectorsCanCompleteItsQuorum() {
         ensemble.stuckDisks.add(3L);

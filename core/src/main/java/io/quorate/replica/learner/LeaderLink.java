@@ -7,9 +7,11 @@ import io.quorate.operation.RequestSize;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.replica.state.ReplicaClock;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// A learner's link to its leader or observer master: connects, sends, and decides when the leader has timed out.
 public final class LeaderLink {
     private final Settings settings;
+    private final History history;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final Election election;
@@ -41,6 +44,7 @@ public final class LeaderLink {
     /// @param onTimeout called with the reason when the learner should stop following
     public LeaderLink(ServerContext context, LearnerRole role, long patienceNanos, Consumer<Sentence> onTimeout) {
         settings = context.settings();
+        history = context.history();
         clock = context.clock();
         outbox = context.outbox();
         election = context.election();
@@ -117,6 +121,15 @@ public final class LeaderLink {
     public void onNotification(ServerId from, ElectionNotification notification) {
         suspicion.onNotification(from, notification);
         leaveIfLeaderIsGone();
+        // Only a later epoch counts: the notification of an earlier one may be older than the leader's election.
+        if (!upToDate
+                && from.equals(leader)
+                && role.knowsLeader()
+                && notification.state() == ServerState.FOLLOWING
+                && notification.vote().peerEpoch() > history.acceptedEpoch()) {
+            onTimeout.accept(Sentence.of(
+                    "server %s has %s as its leader", from, notification.vote().leader()));
+        }
     }
 
     /// A leader that has ended is not dialed until the time is over. With a longer time, as after a start, the

@@ -6,6 +6,7 @@ import io.quorate.replica.Effect;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormOptions;
 import io.quorate.simulation.world.CrashPoint;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -178,7 +179,7 @@ class StormsTest {
         assertCovered(statistics, OFTEN);
         assertCovered(statistics, SOMETIMES);
         assertCovered(statistics, SELDOM);
-        assertThat(CrashPoint.values()).allSatisfy(point -> {
+        assertThat(EnumSet.complementOf(EnumSet.of(CrashPoint.LEADER_DIALED))).allSatisfy(point -> {
             for (String moment : List.of("before", "after", "on disk after")) {
                 String crash = "crash " + moment + " " + point;
                 assertThat(statistics.count(crash)).as(crash).isPositive();

@@ -40,6 +40,9 @@ public final class LockClient implements RecordedConnection.Listener {
     private static final int EPHEMERAL = 1;
     private static final int MAX_LIFE_TICKS = 40;
 
+    /// This client writes where the others ping.
+    private static final int WRITER = 4;
+
     private final int number;
     private final ClientEnvironment world;
     private final RandomGenerator random;
@@ -48,6 +51,8 @@ public final class LockClient implements RecordedConnection.Listener {
 
     /// kazoo waits for the reply to a ping only until the next one is due, and pings up to 400 ms early.
     private final boolean isKazoo;
+
+    private final boolean writes;
 
     private SessionId session = SessionId.NONE;
     private byte[] password = new byte[16];
@@ -67,7 +72,8 @@ public final class LockClient implements RecordedConnection.Listener {
         this.observer = observer;
         int[] ticks = {2, 2, 3, 10};
         timeoutMillis = ticks[random.nextInt(ticks.length)] * world.tickMillis();
-        isKazoo = random.nextBoolean();
+        writes = which == WRITER;
+        isKazoo = !writes && random.nextBoolean();
         server = random.nextInt(world.servers().size());
     }
 
@@ -154,7 +160,9 @@ public final class LockClient implements RecordedConnection.Listener {
                 onConnectionLost(monitored);
                 return;
             }
-            if (isPingDue) {
+            if (isPingDue && writes) {
+                monitored.send(++xid, new Request.SetData("/", new byte[0], -1));
+            } else if (isPingDue) {
                 monitored.ping();
             }
             monitor(monitored);

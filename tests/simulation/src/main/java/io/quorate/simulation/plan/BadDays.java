@@ -4,7 +4,6 @@ import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.GuardSettings;
 import io.quorate.simulation.world.CrashPoint;
 import io.quorate.simulation.world.EnsembleSettings;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Plans with the shipped settings, one fault at a time, and no clients but those of a lock. Unlike in other storms,
@@ -90,14 +89,20 @@ public final class BadDays {
         builder.add(at, ActionType.FREEZE, builder.anyServer(), builder.random().nextInt(6000));
         long begin = at + 7000;
         int server = builder.random().nextBoolean() ? 0 : builder.anyServer();
-        switch (builder.random().nextInt(5)) {
+        switch (builder.random().nextInt(6)) {
             case 0 -> builder.add(begin, ActionType.SLOW_DISK, server, DiskFaults.STALLED);
             case 1 -> builder.add(begin, ActionType.CUT, builder.anyServer(), 0);
             case 2 -> {
-                // The winner of an election loses an elector.
-                int elector = builder.anyServer();
-                builder.add(begin, ActionType.CUT_OFF_AT, elector, builder.anyOf(List.of(CrashPoint.LEARNER_INFO)));
+                // The winner of an election loses its electors.
+                for (int elector = 1; elector <= builder.setting().servers(); elector++) {
+                    builder.add(begin, ActionType.CUT_OFF_AT, elector, CrashPoint.LEADER_DIALED.number());
+                }
                 builder.add(begin, ActionType.FREEZE, 0, 3000);
+            }
+            case 3 -> {
+                // A leader whose disk hangs suspects no follower, so it stays until syncLimit.
+                builder.add(begin - 2000, ActionType.SLOW_DISK, 0, DiskFaults.STALLED);
+                builder.add(begin, ActionType.PARTITION, 0);
             }
             default -> builder.add(begin, ActionType.PARTITION, server);
         }

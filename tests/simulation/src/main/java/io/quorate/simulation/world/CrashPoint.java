@@ -42,7 +42,9 @@ public enum CrashPoint {
     IN_SYNC(PeerMessage.InSync.class),
     // Reached mostly after a loss of data.
     REJOIN_REQUESTED(Effect.SaveRejoin.class),
-    ROSTER_REQUESTED(Effect.SaveRoster.class);
+    ROSTER_REQUESTED(Effect.SaveRoster.class),
+    // Used only to cut off an elector.
+    LEADER_DIALED(Effect.ConnectToLeader.class);
 
     private static final CrashPoint[] BY_NUMBER = values();
 

@@ -34,7 +34,7 @@ final class MutationTest {
 
     @Test
     void everyMutationMatchesTheSource() throws IOException {
-        assertThat(all()).hasSizeGreaterThanOrEqualTo(249);
+        assertThat(all()).hasSizeGreaterThanOrEqualTo(274);
         for (Mutation mutation : all()) {
             mutation.mutate(search::source);
         }

@@ -37,6 +37,10 @@ final class SlowLinksTest {
         Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors), SETTINGS);
         Member leader = ensemble.member(2);
         Member joining = ensemble.member(3);
+        if (leader.flavor() != QUORATE) {
+            // ZooKeeper counts from its last write, and the socket buffers take up to two seconds to drain.
+            leader.configure("initLimit=40");
+        }
         ensemble.member(1).start();
         leader.start();
         ensemble.awaitServing();

@@ -102,7 +102,7 @@ public final class Eventually {
                 throw new TimedOut(last == null ? message : message + "; last: " + Failures.brief(last), last);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-            pauseMillis = Math.min(pauseMillis * 2, maxPauseMillis);
+            pauseMillis = Math.min(pauseMillis + pauseMillis / 4, maxPauseMillis);
         }
     }
 }

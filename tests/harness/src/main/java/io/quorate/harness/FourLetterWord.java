@@ -1,9 +1,6 @@
 package io.quorate.harness;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -14,11 +11,9 @@ public final class FourLetterWord {
     private FourLetterWord() {}
 
     public static String ask(int port, String word) throws IOException {
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try (var socket = new FrameSocket(port, TIMEOUT_MILLIS)) {
+            socket.sendBytes(word.getBytes(StandardCharsets.US_ASCII));
+            return socket.readToTheEnd();
         }
     }
 

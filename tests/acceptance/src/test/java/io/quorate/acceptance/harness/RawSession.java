@@ -2,14 +2,11 @@ package io.quorate.acceptance.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedOutputStream;
+import io.quorate.harness.FrameSocket;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.util.List;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.ZooDefs;
@@ -24,17 +21,14 @@ import org.apache.zookeeper.proto.RequestHeader;
 public final class RawSession implements AutoCloseable {
     private static final int PING_XID = -2;
 
-    private final Socket socket = new Socket();
-    private final DataInputStream in;
-    private final DataOutputStream out;
+    private static final int REPLY_TIMEOUT_MILLIS = 120_000;
+
+    private final FrameSocket socket;
     private final ConnectResponse handshake = new ConnectResponse();
     private int xid;
 
     public RawSession(Member member, int timeoutMillis) throws IOException {
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), member.clientPort()));
-        socket.setTcpNoDelay(true);
-        in = new DataInputStream(socket.getInputStream());
-        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        socket = new FrameSocket(member.clientPort(), REPLY_TIMEOUT_MILLIS);
         send(out -> new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false).serialize(out, ""));
         handshake.deserialize(receive(), "");
     }
@@ -100,7 +94,7 @@ public final class RawSession implements AutoCloseable {
 
     /// Blocks until the server closes the connection (true) or sends data (false).
     public boolean isClosed() throws IOException {
-        return in.read() == -1;
+        return socket.isEndedWithin(REPLY_TIMEOUT_MILLIS);
     }
 
     /// Closes only the connection. The session stays until it expires.
@@ -112,14 +106,10 @@ public final class RawSession implements AutoCloseable {
     private void send(Body body) throws IOException {
         var frame = new ByteArrayOutputStream();
         body.write(BinaryOutputArchive.getArchive(frame));
-        out.writeInt(frame.size());
-        frame.writeTo(out);
-        out.flush();
+        socket.send(List.of(frame.toByteArray()));
     }
 
     private BinaryInputArchive receive() throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        return BinaryInputArchive.getArchive(new java.io.ByteArrayInputStream(frame));
+        return BinaryInputArchive.getArchive(new ByteArrayInputStream(socket.readFrame()));
     }
 }

@@ -51,7 +51,6 @@ export const ELECTIONS = {
   'the epoch is established; reconnects to request a snapshot': 'epoch 已经开始，需要一个快照',
   'cannot truncate the log to zxid %s, which it does not contain': '日志中没有可以截断到的事务 %s',
   'leader %s proposes epoch %d, but the accepted epoch is already %d': 'leader %s 提议 epoch %s，但已承诺 %s',
-  'leader %s sent a proposal before DIFF, TRUNC or SNAP': 'leader %s 在说明同步方式之前就发送了提案',
   'leader %s lacks committed txns; reconnects to keep them aside': 'leader %s 缺少已提交的事务；重新连接以另行保存这些事务',
   'the configuration has changed': '配置已改变',
   "the tree differs from the leader's after txn %s": '在事务 %s 之后数据与 leader 不一致',

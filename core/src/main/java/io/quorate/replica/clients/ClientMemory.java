@@ -8,6 +8,8 @@ import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.replica.state.TreeMemory;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +30,7 @@ final class ClientMemory {
     private final ReplicaClock clock;
     private final ConnectedClients clients;
     private long heaviestBytes;
-    private long rescanAtNanos = Long.MIN_VALUE;
+    private final Timer rescanPause = new Timer(Timeout.HEAVIEST_CLIENT);
     private long refusedRequests;
 
     ClientMemory(ServerContext context, ConnectedClients clients) {
@@ -84,8 +86,8 @@ final class ClientMemory {
     }
 
     private boolean isHeavy(Client client) {
-        if (clock.nowNanos() >= rescanAtNanos) {
-            rescanAtNanos = clock.nowNanos() + RESCAN_NANOS;
+        if (!rescanPause.isRunning(clock.nowNanos())) {
+            rescanPause.start(clock.nowNanos(), RESCAN_NANOS);
             heaviestBytes =
                     clients.unordered().stream().mapToLong(this::bytesOf).max().orElse(0);
         }
@@ -107,7 +109,7 @@ final class ClientMemory {
             }
             disconnect(client);
         }
-        rescanAtNanos = Long.MIN_VALUE;
+        rescanPause.stop();
     }
 
     private void disconnect(Client client) {

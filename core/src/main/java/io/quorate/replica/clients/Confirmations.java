@@ -9,6 +9,8 @@ import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,8 +56,8 @@ final class Confirmations {
 
     private long graceNanos;
     private long reportedAtNanos = Long.MIN_VALUE;
-    private long reportAtNanos = Long.MAX_VALUE;
-    private long checkAtNanos = Long.MAX_VALUE;
+    private final Timer nextReport = new Timer(Timeout.SESSION_REPORT);
+    private final Timer nextClose = new Timer(Timeout.UNCONFIRMED_SESSION);
 
     Confirmations(ServerContext context, ConnectedClients clients) {
         history = context.history();
@@ -94,7 +96,7 @@ final class Confirmations {
         if (messages.size() < MAX_WITHHELD) {
             messages.add(message);
         } else {
-            checkAtNanos = clock.nowNanos();
+            nextClose.start(clock.nowNanos(), 0);
         }
         return true;
     }
@@ -121,7 +123,7 @@ final class Confirmations {
         if (leader != null && !client.isConfirmed() && !client.isReported()) {
             renew(client, leader);
         }
-        checkAtNanos = Math.min(checkAtNanos, closeAtNanos(client));
+        nextClose.dueBy(closeAtNanos(client));
         return overdue.computeIfAbsent(client, ignored -> new Overdue(new ArrayList<>(), new ArrayList<>()));
     }
 
@@ -138,14 +140,14 @@ final class Confirmations {
         if (client.onTouched(clock.nowNanos())) {
             unreported.add(client);
             long intervalNanos = Math.min(client.timeoutNanos() / REPORTS_PER_TIMEOUT, graceNanos);
-            reportAtNanos = Math.min(reportAtNanos, Math.max(clock.nowNanos(), reportedAtNanos + intervalNanos));
+            nextReport.dueBy(Math.max(clock.nowNanos(), reportedAtNanos + intervalNanos));
         }
     }
 
     private void renew(Client client, Upstream to) {
         to.touch(client.session(), client.timeoutMillis());
         addToReport(client);
-        reportAtNanos = clock.nowNanos();
+        nextReport.start(clock.nowNanos(), 0);
     }
 
     private void report() {
@@ -159,7 +161,7 @@ final class Confirmations {
             leader.renew();
         }
         unreported.clear();
-        reportAtNanos = Long.MAX_VALUE;
+        nextReport.stop();
     }
 
     /// The leader has confirmed the oldest report. It does not say whether a session had expired before, so a
@@ -233,25 +235,25 @@ final class Confirmations {
     }
 
     void onTick() {
-        if (clock.nowNanos() >= checkAtNanos) {
-            checkAtNanos = Long.MAX_VALUE;
+        if (nextClose.isDue(clock.nowNanos())) {
+            nextClose.stop();
             for (Map.Entry<Client, Overdue> entry : List.copyOf(overdue.entrySet())) {
                 Client client = entry.getKey();
                 if (clock.nowNanos() >= closeAtNanos(client)
                         || entry.getValue().messages().size() >= MAX_WITHHELD) {
                     close(client);
                 } else {
-                    checkAtNanos = Math.min(checkAtNanos, closeAtNanos(client));
+                    nextClose.dueBy(closeAtNanos(client));
                 }
             }
         }
-        if (clock.nowNanos() >= reportAtNanos) {
+        if (nextReport.isDue(clock.nowNanos())) {
             report();
         }
     }
 
     long wakeAtNanos() {
-        return Math.min(reportAtNanos, checkAtNanos);
+        return Math.min(nextReport.atNanos(), nextClose.atNanos());
     }
 
     private void close(Client client) {

@@ -16,6 +16,8 @@ import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Tree;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +31,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps a server's clients while it has no leader. Nothing is answered, not even a ping, until the server is
 /// synchronized again. `docs/decisions/held-connections.md` explains why this is safe.
+///
+/// A held client is closed:
+///
+/// | when | see |
+/// | --- | --- |
+/// | at once, if it was restoring its watches | the constructor |
+/// | after `maxClientHoldMillis`, or earlier so that it can still reach another server | {@link #heldUntilNanos} |
+/// | during the election, if this server cannot return soon | {@link #cannotSucceed} |
+/// | under the next leader, if it cannot be told what it has missed | {@link #catchUp} |
+/// | under the next leader, if its session has ended or may have moved | {@link #closeClientsThatCannotContinue} |
+/// | when read-only mode starts, or this server leads with `leaderServes=no` | {@link #abandon} |
+/// | like any client, before its unconfirmed session can expire | {@link Confirmations} |
 ///
 /// The transport limits the number and the size of the held requests, as they count as requests in flight.
 final class Hold {
@@ -57,7 +71,7 @@ final class Hold {
 
     private final boolean hadObserverMaster;
     private final long startedAtNanos;
-    private final long handshakesUntilNanos;
+    private final Timer handshakeWait = new Timer(Timeout.HELD_HANDSHAKES);
     private final MissedTxns missed;
     private final ArrayDeque<Deadline> deadlines = new ArrayDeque<>();
     private final Map<ConnectionId, List<Event.ClientRequest>> requests = new LinkedHashMap<>();
@@ -84,7 +98,7 @@ final class Hold {
         hadObserverMaster = lost.hasObserverMaster();
         startedAtNanos = clock.nowNanos();
         long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
-        handshakesUntilNanos = startedAtNanos + Math.min(HANDSHAKE_NANOS, maxNanos);
+        handshakeWait.start(startedAtNanos, Math.min(HANDSHAKE_NANOS, maxNanos));
         missed = new MissedTxns(history.tree(), 2 * settings.txnCacheBytes());
         restartHandshakes();
         if (!lost.logsSessionMoves()) {
@@ -100,6 +114,19 @@ final class Hold {
                         client.connection()))
                 .sorted(Comparator.comparingLong(Deadline::nanos))
                 .forEach(deadlines::add);
+    }
+
+    /// The leader cannot tell an observer master's clients from those of its observers. Only a logged move then
+    /// keeps an abandoned connection from writing after the session's newer connection.
+    static boolean mayStart(Settings settings, Upstream lost) {
+        return settings.failover().holdsClients()
+                && (lost.logsSessionMoves()
+                        || !settings.membership().observers().masters());
+    }
+
+    /// Whether a server without a leader will not be back soon, or its clients have seen a wrong state.
+    static boolean cannotSucceed(ServerContext context) {
+        return context.disk().isStalled() || context.needsSnapshot() || !context.mayVote();
     }
 
     /// A third of the session timeout must be left to reach another server.
@@ -131,7 +158,7 @@ final class Hold {
     // ---- holding
 
     boolean takesHandshakes() {
-        return clock.nowNanos() < handshakesUntilNanos;
+        return handshakeWait.isRunning(clock.nowNanos());
     }
 
     void add(Event.ClientHandshake handshake) {
@@ -194,7 +221,7 @@ final class Hold {
     long wakeAtNanos() {
         long clientNanos =
                 deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.getFirst().nanos();
-        return takesHandshakes() ? Math.min(handshakesUntilNanos, clientNanos) : clientNanos;
+        return takesHandshakes() ? Math.min(handshakeWait.atNanos(), clientNanos) : clientNanos;
     }
 
     // ---- catching up

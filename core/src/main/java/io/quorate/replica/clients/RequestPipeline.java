@@ -145,7 +145,7 @@ public final class RequestPipeline {
         confirmations.onLeaderLost();
         if (hold != null) {
             hold.onLeaderLost();
-        } else if (upstream != null && mayHoldAfter(upstream)) {
+        } else if (upstream != null && Hold.mayStart(settings, upstream)) {
             hold = new Hold(context, clients, replies, upstream, renewedNanos);
             upstream = null;
             handshakes.close();
@@ -155,12 +155,11 @@ public final class RequestPipeline {
         }
     }
 
-    /// The leader cannot tell an observer master's clients from those of its observers. Only a logged move then
-    /// keeps an abandoned connection from writing after the session's newer connection.
-    private boolean mayHoldAfter(Upstream leader) {
-        return settings.failover().holdsClients()
-                && (leader.logsSessionMoves()
-                        || !settings.membership().observers().masters());
+    /// Call after each event during an election.
+    public void onLooking() {
+        if (hold != null && Hold.cannotSucceed(context)) {
+            close();
+        }
     }
 
     /// At this time, the leader knew of the activity of this server's sessions. It limits how long they are held.

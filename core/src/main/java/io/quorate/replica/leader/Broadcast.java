@@ -35,6 +35,8 @@ import io.quorate.replica.state.Standing;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Tree;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -71,10 +73,10 @@ public final class Broadcast implements Upstream {
     private final WriteWarnings warnings;
 
     private Zxid nextZxid = Zxid.ZERO;
-    private long pingAtNanos;
+    private final Timer ping = new Timer(Timeout.LEARNER_PING);
     private boolean evenPing;
     private boolean learnersChanged = true;
-    private long graceUntilNanos = Long.MIN_VALUE;
+    private final Timer pauseGrace = new Timer(Timeout.PAUSE_GRACE);
     private @Nullable Sentence failure;
 
     public Broadcast(
@@ -128,7 +130,7 @@ public final class Broadcast implements Upstream {
         membership.activate(membership.configurations().newest());
         proposals.start(history.tree().zxid());
         nextZxid = Zxid.startOf(epoch).next();
-        pingAtNanos = clock.nowNanos();
+        ping.start(clock.nowNanos(), 0);
         membership.writeConfigNode();
         Tree tree = history.tree();
         List<SessionId> orphanedOwners = new ArrayList<>();
@@ -443,17 +445,17 @@ public final class Broadcast implements Upstream {
     @Nullable
     public Sentence onTick() {
         long now = clock.nowNanos();
-        if (now >= pingAtNanos + clock.ticksNanos(1)) {
+        if (ping.isDue(now - clock.ticksNanos(1))) {
             // This process was paused, so packets may be waiting unread. Postpone the timeouts by one tick.
-            graceUntilNanos = now + clock.ticksNanos(1);
+            pauseGrace.start(now, clock.ticksNanos(1));
         }
-        boolean inGracePeriod = now < graceUntilNanos;
+        boolean inGracePeriod = pauseGrace.isRunning(now);
         if (!inGracePeriod && TimeUnit.MILLISECONDS.toNanos(sessions.nextExpiryMillis()) <= now) {
             expireSessions();
         }
         cleaner.pollDuePaths().forEach(this::deleteContainer);
-        if (now >= pingAtNanos) {
-            pingAtNanos = now + clock.ticksNanos(1) / 2;
+        if (ping.isDue(now)) {
+            ping.start(now, clock.ticksNanos(1) / 2);
             evenPing = !evenPing;
             if (!inGracePeriod) {
                 supervision.dropTimedOutLearners();
@@ -506,8 +508,8 @@ public final class Broadcast implements Upstream {
         long expiry = sessions.nextExpiryMillis();
         long expiryNanos = expiry == SessionTracker.NEVER
                 ? Long.MAX_VALUE
-                : Math.max(graceUntilNanos, TimeUnit.MILLISECONDS.toNanos(expiry));
-        return Math.min(Math.min(pingAtNanos, expiryNanos), cleaner.wakeAtNanos());
+                : pauseGrace.postpone(TimeUnit.MILLISECONDS.toNanos(expiry));
+        return Math.min(Math.min(ping.atNanos(), expiryNanos), cleaner.wakeAtNanos());
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {

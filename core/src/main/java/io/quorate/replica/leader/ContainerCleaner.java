@@ -6,6 +6,8 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.OrderedMap;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +18,14 @@ import java.util.concurrent.TimeUnit;
 /// Finds empty containers and expired TTL znodes. It scans them periodically and returns the candidates for
 /// deletion at a limited rate. Each instance serves one leader for one epoch.
 final class ContainerCleaner {
-    private static final long NEVER = Long.MIN_VALUE;
-
     private final CleanerSettings settings;
     private final History history;
     private final ReplicaClock clock;
     private final long intervalNanos;
     private final long pauseNanos;
     private final Queue<String> candidates = new ArrayDeque<>();
-    private long scanAtNanos = NEVER;
-    private long deleteAtNanos = NEVER;
+    private final Timer nextScan = new Timer(Timeout.CONTAINER_SCAN);
+    private final Timer nextDelete = new Timer(Timeout.CONTAINER_DELETE);
 
     ContainerCleaner(CleanerSettings settings, History history, ReplicaClock clock) {
         this.settings = settings;
@@ -36,31 +36,28 @@ final class ContainerCleaner {
     }
 
     long wakeAtNanos() {
-        if (scanAtNanos == NEVER) {
-            return Long.MAX_VALUE;
-        }
-        return candidates.isEmpty() ? Math.max(scanAtNanos, deleteAtNanos) : deleteAtNanos;
+        return candidates.isEmpty() ? nextDelete.postpone(nextScan.atNanos()) : nextDelete.atNanos();
     }
 
     /// The paths to delete now. The first scan runs one interval after the epoch starts.
     List<String> pollDuePaths() {
         long now = clock.nowNanos();
-        if (scanAtNanos == NEVER) {
-            scanAtNanos = now + intervalNanos;
-            deleteAtNanos = now;
+        if (nextScan.isStopped()) {
+            nextScan.start(now, intervalNanos);
+            nextDelete.start(now, 0);
         }
-        if (candidates.isEmpty() && now >= scanAtNanos) {
+        if (candidates.isEmpty() && nextScan.isDue(now)) {
             scan();
-            scanAtNanos = Math.max(scanAtNanos, now - intervalNanos) + intervalNanos;
+            nextScan.start(nextScan.postpone(now - intervalNanos), intervalNanos);
         }
         List<String> due = new ArrayList<>();
-        while (!candidates.isEmpty() && now >= deleteAtNanos) {
+        while (!candidates.isEmpty() && nextDelete.isDue(now)) {
             String path = candidates.remove();
             Znode znode = history.preparedTree().find(path);
             // The znode may have changed since the scan.
             if (znode != null && isDeletable(znode)) {
                 due.add(path);
-                deleteAtNanos = now + pauseNanos;
+                nextDelete.start(now, pauseNanos);
             }
         }
         return due;

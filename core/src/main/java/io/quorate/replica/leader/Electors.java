@@ -11,6 +11,8 @@ import io.quorate.replica.state.Oracle;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.election.Election;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +46,7 @@ public final class Electors {
     private final Set<ServerId> lost = new TreeSet<>();
 
     private @Nullable Sentence lastLoss;
-    private long giveUpAtNanos = Long.MAX_VALUE;
+    private final Timer quorumReturn = new Timer(Timeout.QUORUM_RETURN);
 
     public Electors(ServerContext context, Collection<Learner> learners, long patienceNanos) {
         this.patienceNanos = patienceNanos;
@@ -108,18 +110,18 @@ public final class Electors {
             return lastLoss;
         }
         if (awaitsLearnerInfo || election.leadsAlone() || membership.config().isQuorum(connected())) {
-            giveUpAtNanos = Long.MAX_VALUE;
-        } else if (giveUpAtNanos == Long.MAX_VALUE) {
-            giveUpAtNanos = clock.nowNanos() + settings.failover().handOverNanos();
+            quorumReturn.stop();
+        } else if (quorumReturn.isStopped()) {
+            quorumReturn.start(clock.nowNanos(), settings.failover().handOverNanos());
         }
-        return clock.nowNanos() >= giveUpAtNanos
+        return quorumReturn.isDue(clock.nowNanos())
                 ? Sentence.of("its followers have left before the epoch was established")
                 : null;
     }
 
     /// When {@link #check} is due.
     public long wakeAtNanos() {
-        return giveUpAtNanos;
+        return quorumReturn.atNanos();
     }
 
     private boolean canStillGetQuorum() {

@@ -9,42 +9,40 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
-import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the leadership to a follower without an election: on request, at the end of the epoch's zxids, and when
-/// this server's disk is far behind. A reconfiguration designates its successor itself, and only waits here.
+/// this server's disk is far behind. The phase `HandingOver` then waits for the successor.
 ///
 /// The leader stops proposing and sends HANDOVER. The successor gets it after all proposals, so no server has a more
 /// recent history. The next epoch starts with discovery like any other, so safety does not depend on the choice.
 public final class HandOver {
-    /// How long the leader keeps its links open for the successor to read HANDOVER.
-    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     private final Settings settings;
     private final Membership membership;
     private final DiskWatchdog disk;
-    private final ReplicaClock clock;
     private final Outbox outbox;
     private final OutstandingProposals proposals;
     private final Collection<Learner> learners;
     private final Heartbeats heartbeats;
     private final DiskLag diskLag;
-    private @Nullable ServerId successor;
-    private long leaveAtNanos = Long.MAX_VALUE;
+    private final Consumer<ServerId> onStarted;
 
-    public HandOver(ServerContext context, OutstandingProposals proposals, Heartbeats heartbeats) {
+    /// @param onStarted called with the successor when HANDOVER has been sent
+    public HandOver(
+            ServerContext context,
+            OutstandingProposals proposals,
+            Heartbeats heartbeats,
+            Consumer<ServerId> onStarted) {
+        this.onStarted = onStarted;
         settings = context.settings();
         membership = context.membership();
         disk = context.disk();
-        clock = context.clock();
         outbox = context.outbox();
         this.proposals = proposals;
         this.heartbeats = heartbeats;
@@ -58,11 +56,6 @@ public final class HandOver {
     /// @return why the request is refused, or null
     @Nullable
     public String request(@Nullable ServerId wanted) {
-        if (successor != null) {
-            return wanted == null || wanted.equals(successor)
-                    ? null
-                    : "the leader is already handing over to server " + successor;
-        }
         if (settings.self().equals(wanted)) {
             return null;
         }
@@ -88,10 +81,6 @@ public final class HandOver {
     /// Call after the leader has committed txns.
     public void onCommitted() {
         diskLag.onCommitted(proposals.committed());
-        if (successor == null && proposals.successor() != null) {
-            successor = proposals.successor();
-            leaveAtNanos = clock.nowNanos() + clock.ticksNanos(1);
-        }
     }
 
     public void onLogFlushed() {
@@ -130,15 +119,13 @@ public final class HandOver {
         if (chosen == null || !membership.config().isQuorum(voters)) {
             return "too few servers are in sync and support a handover";
         }
-        proposals.close();
-        successor = chosen;
-        leaveAtNanos = clock.nowNanos() + MAX_WAIT_NANOS;
         outbox.explain(Sentence.of("hands over the leadership to %s: %s", chosen, reason));
         for (Learner learner : learners) {
             if (learner.takesPartInFailover()) {
                 outbox.emit(new Effect.SendToPeer(learner.link(), new PeerMessage.HandOver(chosen)));
             }
         }
+        onStarted.accept(chosen);
         return null;
     }
 
@@ -163,32 +150,5 @@ public final class HandOver {
 
     private static ServerId serverOf(Learner learner) {
         return Invariant.requireNonNull(learner.server(), "an active learner has no id");
-    }
-
-    public boolean hasStarted() {
-        return successor != null;
-    }
-
-    /// The successor, once the learners have disconnected or the wait is over; otherwise null. Closing a link from this
-    /// side could discard the packet that names the successor.
-    @Nullable
-    public ServerId completedTo() {
-        return successor != null
-                        && (clock.nowNanos() >= leaveAtNanos
-                                || learners.stream().noneMatch(this::isAwaited))
-                ? successor
-                : null;
-    }
-
-    /// After a reconfiguration, every learner needs the commit. Otherwise the others find the successor anyway.
-    private boolean isAwaited(Learner learner) {
-        return proposals.successor() != null
-                ? learner.isAtLeast(Learner.Stage.SYNCHRONIZING)
-                : Objects.equals(learner.server(), successor);
-    }
-
-    /// `Long.MAX_VALUE` until the handover starts.
-    public long leaveAtNanos() {
-        return leaveAtNanos;
     }
 }

@@ -18,6 +18,8 @@ import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.replica.state.Silence;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -48,12 +50,11 @@ public final class Heartbeats {
     private final Silence withoutQuorum;
 
     private List<ServerId> inSync = List.of();
-    private long dueAtNanos = Long.MIN_VALUE;
+    private final Timer heartbeat = new Timer(Timeout.HEARTBEAT);
     private long quorumContactNanos;
-    private boolean hearsNoQuorum;
+    private boolean isQuorumSilent;
 
-    /// When a voter last reported that it does not follow this leader.
-    private long desertedAtNanos = Long.MIN_VALUE;
+    private final Timer desertion = new Timer(Timeout.DESERTION);
 
     public Heartbeats(
             ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, Renewals renewals) {
@@ -84,7 +85,7 @@ public final class Heartbeats {
     public void start() {
         withoutQuorum.restart();
         quorumContactNanos = clock.nowNanos();
-        dueAtNanos = clock.nowNanos() + intervalNanos;
+        heartbeat.start(clock.nowNanos(), intervalNanos);
         pipeline.onSessionsRenewed(clock.nowNanos());
         updateInSync();
     }
@@ -99,7 +100,7 @@ public final class Heartbeats {
     }
 
     public long dueAtNanos() {
-        return dueAtNanos;
+        return heartbeat.atNanos();
     }
 
     /// Call at {@link #dueAtNanos}.
@@ -107,7 +108,7 @@ public final class Heartbeats {
     /// @return the reason to step down, or null
     @Nullable
     public Sentence beat() {
-        dueAtNanos = clock.nowNanos() + intervalNanos;
+        heartbeat.start(clock.nowNanos(), intervalNanos);
         quorumContactNanos = Math.max(quorumContactNanos, lastQuorumContactNanos());
         renewals.onHeartbeat(quorumContactNanos);
         for (Learner learner : learners) {
@@ -130,23 +131,23 @@ public final class Heartbeats {
             withoutQuorum.restart();
         }
         boolean lost = connected ? !isQuorumWith(learner -> !learner.isSilent()) : withoutQuorum.isTooLong();
-        hearsNoQuorum = lost && connected;
-        if (hearsNoQuorum) {
+        isQuorumSilent = lost && connected;
+        if (isQuorumSilent) {
             leaderTimeout.onSilence(null, quorumContactNanos);
         }
         return lost ? Sentence.of("a quorum no longer answers") : null;
     }
 
     /// Whether the leader steps down with open links, so that it may be unable to receive.
-    public boolean hearsNoQuorum() {
-        return hearsNoQuorum;
+    public boolean isQuorumSilent() {
+        return isQuorumSilent;
     }
 
     public void onNotification(ServerId from, ElectionNotification notification) {
         if (membership.configurations().isVoter(from)
                 && (notification.state() == ServerState.LOOKING
                         || !notification.vote().leader().equals(settings.self()))) {
-            desertedAtNanos = clock.nowNanos();
+            desertion.start(clock.nowNanos(), settings.failover().leaderTimeoutNanos());
         }
     }
 
@@ -156,9 +157,7 @@ public final class Heartbeats {
     /// @return the reason to step down, or null
     @Nullable
     public Sentence checkDeserted() {
-        if (desertedAtNanos <= clock.nowNanos() - settings.failover().leaderTimeoutNanos()
-                || oracle.applies()
-                || isQuorumWith(learner -> true)) {
+        if (!desertion.isRunning(clock.nowNanos()) || oracle.applies() || isQuorumWith(learner -> true)) {
             return null;
         }
         leaderTimeout.onSilence(null, quorumContactNanos);

@@ -18,10 +18,11 @@ import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /// The part of a follower that serves observers, to take load off the leader. It synchronizes them, sends them
 /// committed txns, and forwards their clients' requests to the leader.
@@ -36,14 +37,14 @@ public final class ObserverMaster {
     private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final RequestForwarding leader;
-    private final Map<LinkId, Learner> observers = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
+    private final ConnectedLearners observers;
     private final LearnerSynchronizer synchronizer;
 
     /// The designated leader of each reconfig txn that is committed but not yet applied.
     private final Map<Zxid, ServerId> designatedLeaders = new HashMap<>();
 
     private long epoch;
-    private long pingAtNanos = Long.MAX_VALUE;
+    private final Timer nextPing = new Timer(Timeout.OBSERVER_PING);
 
     public ObserverMaster(ServerContext context, RequestPipeline pipeline, RequestForwarding leader) {
         settings = context.settings();
@@ -53,56 +54,57 @@ public final class ObserverMaster {
         outbox = context.outbox();
         this.pipeline = pipeline;
         this.leader = leader;
+        observers = new ConnectedLearners(context, server -> {});
         synchronizer = new LearnerSynchronizer(
                 context,
-                observers.values(),
+                observers.all(),
                 this::finishSync,
                 observer -> {
                     // startPendingSyncs retries after the next event.
                 },
-                this::drop);
+                observers::drop);
     }
 
     /// Starts accepting observers. This server is synchronized with the leader of `epoch`.
     public void open(long epoch) {
         this.epoch = epoch;
-        pingAtNanos = clock.nowNanos();
+        nextPing.start(clock.nowNanos(), 0);
         outbox.emit(new Effect.AcceptObservers(true));
     }
 
     private boolean isOpen() {
-        return pingAtNanos != Long.MAX_VALUE;
+        return !nextPing.isStopped();
     }
 
     public void close() {
         if (isOpen()) {
-            observers.keySet().forEach(link -> outbox.emit(new Effect.CloseLink(link)));
-            observers.clear();
+            observers.closeAll();
             outbox.emit(new Effect.AcceptObservers(false));
-            pingAtNanos = Long.MAX_VALUE;
+            nextPing.stop();
         }
     }
 
     // ---- discovery and synchronization
 
-    public void onConnected(LinkId link) {
-        if (isOpen()) {
-            observers.put(link, new Learner(link, clock.nowNanos()));
+    public void onEvent(Event.LinkEvent event) {
+        switch (event) {
+            case Event.LearnerConnected(LinkId link) when isOpen() -> observers.add(link);
+            case Event.FromLearner(LinkId link, var message) -> onPacket(link, message);
+            case Event.TransferProgress(LinkId link) -> {
+                Learner observer = observers.get(link);
+                if (observer != null) {
+                    observer.onTransferProgress(clock.nowNanos());
+                }
+            }
+            case Event.LinkLost(LinkId link) -> observers.remove(link);
+            case Event.LogReadEvent read -> synchronizer.onLogRead(observers.get(read.link()), read);
+            default -> {
+                // The event belongs to an earlier role or link.
+            }
         }
     }
 
-    public void onLinkLost(LinkId link) {
-        observers.remove(link);
-    }
-
-    public void onTransferProgress(LinkId link) {
-        Learner observer = observers.get(link);
-        if (observer != null) {
-            observer.onTransferProgress(clock.nowNanos());
-        }
-    }
-
-    public void onPacket(LinkId link, PeerMessage.FromLearner message) {
+    private void onPacket(LinkId link, PeerMessage.FromLearner message) {
         Learner observer = observers.get(link);
         if (observer == null) {
             return;
@@ -127,7 +129,7 @@ public final class ObserverMaster {
             case PeerMessage.Revalidate request -> leader.revalidate(link, request);
             case PeerMessage.Forward request -> leader.forward(link, request);
             case PeerMessage.HandOverRequest ignored ->
-                send(
+                observers.send(
                         observer,
                         new PeerMessage.HandOverRefused("server %s is not the leader".formatted(settings.self())));
             case PeerMessage.Unrecognized(int type) ->
@@ -137,26 +139,17 @@ public final class ObserverMaster {
     }
 
     private void onLearnerInfo(Learner observer, PeerMessage.LearnerInfo info) {
-        String rejection = info.observer()
-                ? observer.rejectionReason(info, settings.self(), membership.configurations())
-                : "it is a follower, and an observer master serves only observers";
-        if (rejection != null) {
-            outbox.warn("Rejected server %s: %s".formatted(info.server(), rejection));
-            drop(observer);
-            return;
+        if (!info.observer()) {
+            observers.reject(observer, info.server(), "it is a follower, and an observer master serves only observers");
+        } else if (observers.identify(observer, info)) {
+            observer.setStage(Learner.Stage.EPOCH_PROPOSED);
+            observers.send(
+                    observer,
+                    observer.leaderInfo(
+                            epoch,
+                            leader.supportsExtensions(),
+                            new PeerMessage.Failover(0, leader.logsSessionMoves(), leader.graceMillis())));
         }
-        observers.values().stream()
-                .filter(other -> info.server().equals(other.server()))
-                .toList()
-                .forEach(this::drop);
-        observer.onLearnerInfo(info);
-        observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-        send(
-                observer,
-                observer.leaderInfo(
-                        epoch,
-                        leader.supportsExtensions(),
-                        new PeerMessage.Failover(0, leader.logsSessionMoves(), leader.graceMillis())));
     }
 
     private void onAckEpoch(Learner observer, PeerMessage.AckEpoch ack) {
@@ -164,16 +157,12 @@ public final class ObserverMaster {
             observer.onAckEpoch(ack);
         } else {
             outbox.warn("Observer %s sent an unexpected ACKEPOCH; closed the link".formatted(observer.server()));
-            drop(observer);
+            observers.drop(observer);
         }
     }
 
     private void finishSync(Learner observer) {
         synchronizer.sendNewLeader(observer, epoch, membership.config());
-    }
-
-    public void onLogRead(Event.LogReadEvent event) {
-        synchronizer.onLogRead(observers.get(event.link()), event);
     }
 
     /// Whether the observer got txns of this epoch from another server that are not applied here yet. It must
@@ -189,7 +178,7 @@ public final class ObserverMaster {
     private void onAck(Learner observer, Zxid zxid) {
         if (observer.stage() == Learner.Stage.SYNCHRONIZING && zxid.equals(Zxid.startOf(epoch))) {
             observer.setStage(Learner.Stage.ACTIVE);
-            send(observer, new PeerMessage.UpToDate());
+            observers.send(observer, new PeerMessage.UpToDate());
         }
     }
 
@@ -211,16 +200,16 @@ public final class ObserverMaster {
         }
         PeerMessage.FromLeader inform =
                 newLeader == null ? new PeerMessage.Inform(txn) : new PeerMessage.InformAndActivate(txn, newLeader);
-        for (Learner observer : observers.values()) {
+        for (Learner observer : observers.all()) {
             if (observer.isAtLeast(Learner.Stage.SYNCHRONIZING) && txn.zxid().isAfter(observer.syncedZxid())) {
-                send(observer, inform);
+                observers.send(observer, inform);
             }
         }
     }
 
     /// Starts to synchronize the waiting observers, unless they are ahead of this server.
     public void startPendingSyncs() {
-        for (Learner observer : observers.values()) {
+        for (Learner observer : observers.all()) {
             if (observer.stage() == Learner.Stage.EPOCH_ACCEPTED && !isAhead(observer)) {
                 // A throttled observer keeps waiting.
                 boolean ignored = synchronizer.start(observer);
@@ -266,7 +255,7 @@ public final class ObserverMaster {
     }
 
     private void reply(LinkId origin, PeerMessage.FromLeader reply) {
-        if (observers.containsKey(origin)) {
+        if (observers.get(origin) != null) {
             outbox.emit(new Effect.SendToPeer(origin, reply));
         }
     }
@@ -275,20 +264,20 @@ public final class ObserverMaster {
 
     public void onTick() {
         long now = clock.nowNanos();
-        if (now < pingAtNanos) {
+        if (!nextPing.isDue(now)) {
             return;
         }
         // After a pause of this process, packets may be waiting unread, so no observer is timed out.
-        boolean wasPaused = now >= pingAtNanos + clock.ticksNanos(1);
-        pingAtNanos = now + clock.ticksNanos(1) / 2;
+        boolean wasPaused = nextPing.isDue(now - clock.ticksNanos(1));
+        nextPing.start(now, clock.ticksNanos(1) / 2);
         synchronizer.onTick();
         if (!wasPaused) {
             dropTimedOutObservers();
         }
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.tree().zxid());
-        for (Learner observer : observers.values()) {
+        for (Learner observer : observers.all()) {
             if (observer.isAtLeast(Learner.Stage.SYNCHRONIZING)) {
-                send(observer, ping);
+                observers.send(observer, ping);
             }
         }
     }
@@ -296,36 +285,20 @@ public final class ObserverMaster {
     private void dropTimedOutObservers() {
         long syncCutoff = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
         long initCutoff = syncCutoff - clock.ticksNanos(settings.initLimitTicks());
-        for (Learner observer : List.copyOf(observers.values())) {
+        for (Learner observer : List.copyOf(observers.all())) {
             if (observer.isInactiveSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? syncCutoff : initCutoff)) {
                 outbox.warn("Closed the link to observer %s: it has sent nothing within the timeout"
                         .formatted(observer.server()));
-                drop(observer);
+                observers.drop(observer);
             }
         }
     }
 
     public long wakeAtNanos() {
-        return pingAtNanos;
-    }
-
-    private void drop(Learner observer) {
-        outbox.emit(new Effect.CloseLink(observer.link()));
-        observers.remove(observer.link());
+        return nextPing.atNanos();
     }
 
     public Status.Learners learners() {
-        Map<LinkId, ServerId> active = new HashMap<>();
-        for (Learner observer : observers.values()) {
-            ServerId server = observer.server();
-            if (server != null && observer.isAtLeast(Learner.Stage.ACTIVE)) {
-                active.put(observer.link(), server);
-            }
-        }
-        return new Status.Learners(observers.size(), 0, 0, active);
-    }
-
-    private void send(Learner observer, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.SendToPeer(observer.link(), message));
+        return observers.count();
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.replica.learner;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ReplicaClock;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 
 /// Postpones a follower's snapshot request if the new leader has no quorum without this follower. Until the
 /// follower requests the snapshot, it logs and acknowledges proposals as usual, but serves no clients.
@@ -11,7 +13,7 @@ public final class DeferredSnapshot {
     private final Membership membership;
     private final ReplicaClock clock;
     private final boolean isDeferred;
-    private long requestAtNanos = Long.MAX_VALUE;
+    private final Timer request = new Timer(Timeout.DEFERRED_SNAPSHOT);
     private boolean withheldHistory;
 
     /// @param isDeferred whether this server defers its snapshot
@@ -43,7 +45,7 @@ public final class DeferredSnapshot {
 
     /// Schedules the snapshot request, as the epoch is now established.
     public void scheduleRequest() {
-        requestAtNanos = clock.nowNanos() + delayNanos();
+        request.start(clock.nowNanos(), delayNanos());
     }
 
     /// Voters request their snapshots in id order, `initLimit` apart, so that the leader keeps its quorum.
@@ -56,6 +58,6 @@ public final class DeferredSnapshot {
 
     /// When to reconnect and request the snapshot.
     public long requestAtNanos() {
-        return requestAtNanos;
+        return request.atNanos();
     }
 }

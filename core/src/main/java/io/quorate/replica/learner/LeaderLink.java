@@ -17,12 +17,21 @@ import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.election.Election;
-import java.util.function.Consumer;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A learner's link to its leader or observer master: connects, sends, and decides when the leader has timed out.
+/// A learner's link to its leader or observer master: connects, sends, and decides when the leader has timed out. Every
+/// failure that makes the learner leave its leader is reported to {@link #fail}.
 public final class LeaderLink {
+    /// Together, the pauses are about as long as the transport's own retries.
+    private static final int MAX_REDIALS = 8;
+
+    private static final long FIRST_REDIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long MAX_REDIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Settings settings;
     private final History history;
     private final ReplicaClock clock;
@@ -32,17 +41,17 @@ public final class LeaderLink {
     private final Supplier<LinkId> linkIds;
     private final LearnerRole role;
     private final ServerId leader;
-    private final Consumer<Sentence> onTimeout;
     private final LeaderSuspicion suspicion;
-    private final Redials redials = new Redials();
+    private final Timer redial = new Timer(Timeout.REDIAL);
+    private final Timer contact = new Timer(Timeout.LEADER_CONTACT);
+    private final Timer inactivity = new Timer(Timeout.LEADER_INACTIVITY);
     private LinkId link;
     private boolean upToDate;
-    private long deadlineNanos;
-    private long contactByNanos;
+    private int redials;
+    private boolean hasFailed;
 
     /// @param patienceNanos LEADERINFO must arrive within this time; `Long.MAX_VALUE` if only `initLimit` applies
-    /// @param onTimeout called with the reason when the learner should stop following
-    public LeaderLink(ServerContext context, LearnerRole role, long patienceNanos, Consumer<Sentence> onTimeout) {
+    public LeaderLink(ServerContext context, LearnerRole role, long patienceNanos) {
         settings = context.settings();
         history = context.history();
         clock = context.clock();
@@ -52,8 +61,7 @@ public final class LeaderLink {
         linkIds = context::nextOutgoingLink;
         this.role = role;
         leader = role.master();
-        contactByNanos = clock.after(patienceNanos);
-        this.onTimeout = onTimeout;
+        contact.start(clock.nowNanos(), patienceNanos);
         suspicion = new LeaderSuspicion(context, leader, patienceNanos);
         link = linkIds.get();
     }
@@ -64,21 +72,40 @@ public final class LeaderLink {
     }
 
     public void dial() {
-        redials.markDialed();
+        redial.stop();
         int connectTicks = settings.peers().connectTicks();
         int limitTicks = connectTicks == 0 ? settings.initLimitTicks() : connectTicks;
         resetTimeout(limitTicks);
         outbox.emit(role.connect(link, (long) limitTicks * settings.tickMillis()));
     }
 
-    /// The link was closed before the leader's first packet. Returns whether another attempt follows.
+    /// The link was closed before the leader's first packet. Returns whether another attempt follows. A TCP proxy
+    /// accepts a connection before it knows whether the leader listens, so the transport sees no refusal to retry.
     public boolean tryRedial() {
-        if (redials.isExhausted()) {
+        if (redials == MAX_REDIALS) {
             return false;
         }
         link = linkIds.get();
-        redials.schedule(clock.nowNanos());
+        redial.start(clock.nowNanos(), Math.min(MAX_REDIAL_NANOS, FIRST_REDIAL_NANOS << redials++));
         return true;
+    }
+
+    // ---- failures
+
+    /// The learner leaves its leader at the end of this step. Only the first reason is logged.
+    public void fail(Sentence reason) {
+        if (!hasFailed) {
+            hasFailed = true;
+            outbox.explain(Sentence.of("no longer follows %s: %s", leader, reason));
+        }
+    }
+
+    public boolean hasFailed() {
+        return hasFailed;
+    }
+
+    public void onBroken() {
+        fail(Sentence.of("the link to leader %s broke", leader));
     }
 
     // ---- timeouts
@@ -91,7 +118,7 @@ public final class LeaderLink {
     }
 
     public void onLeaderInfo(PeerMessage.@Nullable Failover failover) {
-        contactByNanos = Long.MAX_VALUE;
+        contact.stop();
         if (failover != null) {
             suspicion.setLeaderTimeout(failover.timeoutMillis());
         }
@@ -104,13 +131,13 @@ public final class LeaderLink {
     }
 
     private void resetTimeout(int ticks) {
-        deadlineNanos = clock.nowNanos() + clock.ticksNanos(ticks);
+        inactivity.start(clock.nowNanos(), clock.ticksNanos(ticks));
     }
 
     public void onTick() {
-        if (clock.nowNanos() >= Math.min(deadlineNanos, contactByNanos)) {
-            onTimeout.accept(Sentence.of("leader %s has timed out", leader));
-        } else if (clock.nowNanos() >= redials.dueAtNanos()) {
+        if (inactivity.isDue(clock.nowNanos()) || contact.isDue(clock.nowNanos())) {
+            fail(Sentence.of("leader %s has timed out", leader));
+        } else if (redial.isDue(clock.nowNanos())) {
             dial();
         } else if (clock.nowNanos() >= suspicion.wakeAtNanos()) {
             suspicion.onTick();
@@ -127,7 +154,7 @@ public final class LeaderLink {
                 && role.knowsLeader()
                 && notification.state() == ServerState.FOLLOWING
                 && notification.vote().peerEpoch() > history.acceptedEpoch()) {
-            onTimeout.accept(Sentence.of(
+            fail(Sentence.of(
                     "server %s has %s as its leader", from, notification.vote().leader()));
         }
     }
@@ -136,8 +163,8 @@ public final class LeaderLink {
     /// connection may only have been replaced by one in the other direction.
     public void onPeerLost(ServerId peer) {
         if (peer.equals(leader)
-                && contactByNanos <= clock.after(settings.failover().handOverNanos())) {
-            onTimeout.accept(Sentence.of("the link to leader %s broke", leader));
+                && contact.isDue(clock.nowNanos() + settings.failover().handOverNanos())) {
+            onBroken();
         }
     }
 
@@ -146,7 +173,7 @@ public final class LeaderLink {
             suspicion.onLeft();
             // The election need not wait for its vote.
             election.onPeerLost(leader, clock.nowNanos());
-            onTimeout.accept(Sentence.of("leader %s has sent nothing for %d ms", leader, suspicion.silentMillis()));
+            fail(Sentence.of("leader %s has sent nothing for %d ms", leader, suspicion.silentMillis()));
         }
     }
 
@@ -157,7 +184,7 @@ public final class LeaderLink {
 
     public long wakeAtNanos() {
         return Math.min(
-                Math.min(deadlineNanos, contactByNanos), Math.min(redials.dueAtNanos(), suspicion.wakeAtNanos()));
+                Math.min(inactivity.atNanos(), contact.atNanos()), Math.min(redial.atNanos(), suspicion.wakeAtNanos()));
     }
 
     // ---- sending

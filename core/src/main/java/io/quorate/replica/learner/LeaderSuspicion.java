@@ -11,6 +11,8 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.replica.state.Silence;
 import io.quorate.zab.election.Election;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +44,8 @@ public final class LeaderSuspicion {
     private boolean leaderSendsHeartbeats;
     private boolean upToDate;
     private boolean leaderHasLeft;
-    private long askedByVoterUntilNanos = Long.MIN_VALUE;
-    private long checkAtNanos;
+    private final Timer sharedSuspicion = new Timer(Timeout.SHARED_SUSPICION);
+    private final Timer check = new Timer(Timeout.SILENCE_CHECK);
 
     /// @param patienceNanos before UPTODATE, the silence after which a looking voter counts as suspecting the leader
     LeaderSuspicion(ServerContext context, ServerId leader, long patienceNanos) {
@@ -57,7 +59,7 @@ public final class LeaderSuspicion {
         clock = context.clock();
         listening = context.listening();
         silence = new Silence(listening, leaderTimeout, settings.leaderTimeoutNanos());
-        checkAtNanos = settings.detectsSilence() ? clock.nowNanos() + settings.heartbeatNanos() : Long.MAX_VALUE;
+        check.start(clock.nowNanos(), settings.detectsSilence() ? settings.heartbeatNanos() : Timer.NEVER);
     }
 
     /// @param timeoutMillis the leader's own setting, on which its heartbeats depend; 0 if it sends none
@@ -73,7 +75,7 @@ public final class LeaderSuspicion {
     public void onUpToDate() {
         upToDate = true;
         if (!leaderSendsHeartbeats) {
-            checkAtNanos = Long.MAX_VALUE;
+            check.stop();
         }
     }
 
@@ -92,7 +94,7 @@ public final class LeaderSuspicion {
         boolean waits = notification.state() == ServerState.LOOKING
                 && TimeUnit.MILLISECONDS.toNanos(silence.millis()) >= patienceNanos;
         if (suspects || waits) {
-            askedByVoterUntilNanos = clock.nowNanos() + validNanos();
+            sharedSuspicion.start(clock.nowNanos(), validNanos());
         }
         boolean hasLeft = notification.state() == ServerState.LOOKING
                 || !notification.vote().leader().equals(leader);
@@ -114,19 +116,20 @@ public final class LeaderSuspicion {
             election.suspectLeader();
         }
         long remainingNanos = silence.remainingNanos();
-        checkAtNanos = clock.nowNanos()
-                + (remainingNanos > 0
+        check.start(
+                clock.nowNanos(),
+                remainingNanos > 0
                         ? Math.clamp(remainingNanos, settings.heartbeatNanos() / 16, settings.heartbeatNanos())
                         : settings.heartbeatNanos());
     }
 
     public long wakeAtNanos() {
-        return checkAtNanos;
+        return check.atNanos();
     }
 
     /// A learner that is not synchronized yet gets no heartbeats, so it only joins the suspicion of others.
     public boolean isSuspected() {
-        boolean expectsPackets = upToDate ? leaderSendsHeartbeats : clock.nowNanos() < askedByVoterUntilNanos;
+        boolean expectsPackets = upToDate ? leaderSendsHeartbeats : sharedSuspicion.isRunning(clock.nowNanos());
         // If the leader itself says so, the silence is no pause.
         return expectsPackets && (silence.isTooLong() || (leaderHasLeft && silence.exceedsMinimum()));
     }

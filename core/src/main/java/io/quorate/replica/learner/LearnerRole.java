@@ -2,6 +2,7 @@ package io.quorate.replica.learner;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.state.Membership;
@@ -34,6 +35,15 @@ public final class LearnerRole {
 
     public boolean isObserver() {
         return isObserver;
+    }
+
+    public ServerState state() {
+        return isObserver ? ServerState.OBSERVING : ServerState.FOLLOWING;
+    }
+
+    /// The effect that reports a new phase.
+    public Effect entered(String phase) {
+        return new Effect.StateChanged(state(), (isObserver ? "observing - " : "following - ") + phase);
     }
 
     public ServerId master() {

@@ -37,26 +37,19 @@ public final class RequestForwarding implements Upstream {
     /// The origins of the reports that the leader has not confirmed, oldest first.
     private final ArrayDeque<LinkId> unconfirmedReports = new ArrayDeque<>();
 
-    private boolean supportsExtensions;
-    private PeerMessage.@Nullable Failover failover;
-    private boolean hasObserverMaster;
+    private final PeerMessage.LeaderInfo info;
+    private final boolean hasObserverMaster;
 
-    public RequestForwarding(Consumer<PeerMessage.FromLearner> leader) {
+    public RequestForwarding(
+            Consumer<PeerMessage.FromLearner> leader, PeerMessage.LeaderInfo info, boolean hasObserverMaster) {
         this.leader = leader;
-    }
-
-    /// Records whether the leader supports extension operations.
-    public void setSupportsExtensions(boolean supported) {
-        supportsExtensions = supported;
+        this.info = info;
+        this.hasObserverMaster = hasObserverMaster;
     }
 
     @Override
     public boolean supportsExtensions() {
-        return supportsExtensions;
-    }
-
-    public void setHasObserverMaster(boolean has) {
-        hasObserverMaster = has;
+        return info.extensions();
     }
 
     @Override
@@ -64,19 +57,14 @@ public final class RequestForwarding implements Upstream {
         return hasObserverMaster;
     }
 
-    /// @param announced null if the leader runs ZooKeeper or an early release
-    public void setFailover(PeerMessage.@Nullable Failover announced) {
-        failover = announced;
-    }
-
     @Override
     public int graceMillis() {
-        return failover == null ? 0 : failover.graceMillis();
+        return info.failover() == null ? 0 : info.failover().graceMillis();
     }
 
     @Override
     public boolean logsSessionMoves() {
-        return failover != null && failover.logsSessionMoves();
+        return info.failover() != null && info.failover().logsSessionMoves();
     }
 
     @Override

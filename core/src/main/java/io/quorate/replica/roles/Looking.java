@@ -16,6 +16,8 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +37,13 @@ public final class Looking implements Role {
     /// The leader that a reconfiguration or the former leader has designated; null if an election is needed.
     private final @Nullable ServerId designated;
 
-    private long readOnlyAtNanos = Long.MAX_VALUE;
+    private final Timer electionDelay = new Timer(Timeout.ELECTION_DELAY);
+    private final Timer readOnlyDelay = new Timer(Timeout.READ_ONLY);
+    private final Timer rejoinLimit = new Timer(Timeout.REJOIN);
     private boolean isHandOver;
     private boolean electionStarted;
     private boolean hasStalled;
     private boolean awaitsNotification;
-    private boolean enteredReadOnly;
-    private long notBeforeNanos = Long.MIN_VALUE;
-    private long giveUpAtNanos = Long.MAX_VALUE;
     private boolean hasGivenUp;
     private @Nullable Configurations electionConfigs;
 
@@ -75,11 +76,11 @@ public final class Looking implements Role {
     /// Delays the election, for a server that would probably find the same leader again.
     static Looking after(ServerContext context, RequestPipeline pipeline, long delayNanos) {
         Looking looking = new Looking(context, pipeline);
-        looking.notBeforeNanos = context.clock().nowNanos() + delayNanos;
+        looking.electionDelay.start(context.clock().nowNanos(), delayNanos);
         return looking;
     }
 
-    /// For a leader that hears its followers no more. It has the best history and would win again, even if it cannot
+    /// For a leader whose followers are silent. It has the best history and would win again, even if it cannot
     /// receive. So it stays out of the election until another server reaches it, or for a while.
     static Looking afterSilence(ServerContext context, RequestPipeline pipeline) {
         Looking looking = after(context, pipeline, context.settings().failover().handOverNanos());
@@ -97,7 +98,9 @@ public final class Looking implements Role {
     @Override
     public Role enter() {
         int graceMillis = Math.max(READ_ONLY_GRACE_MILLIS, settings.tickMillis());
-        readOnlyAtNanos = clock.nowNanos() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
+        if (settings.service().readOnlyMode()) {
+            readOnlyDelay.start(clock.nowNanos(), TimeUnit.MILLISECONDS.toNanos(graceMillis));
+        }
         context.outbox().emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
         return advance();
     }
@@ -143,17 +146,14 @@ public final class Looking implements Role {
         if (!awaitsNotification || electionStarted) {
             return this;
         }
-        notBeforeNanos = Long.MIN_VALUE;
+        electionDelay.stop();
         return advance();
     }
 
     @Override
     public Role advance() {
         hasStalled |= context.disk().isTooSlowToLead();
-        if (pipeline.isHolding() && (context.disk().isStalled() || context.needsSnapshot() || !context.mayVote())) {
-            // This server will not be back soon, or its clients have seen a wrong state.
-            pipeline.close();
-        }
+        pipeline.onLooking();
         if (!electionStarted && !tryStartElection()) {
             return this;
         }
@@ -203,26 +203,22 @@ public final class Looking implements Role {
                 || rejoining.reason() != Rejoin.DAMAGED
                 || !rejoining.lacksQuorum()
                 || !rejoining.servers().contains(settings.self())) {
-            giveUpAtNanos = Long.MAX_VALUE;
-        } else if (giveUpAtNanos == Long.MAX_VALUE) {
-            giveUpAtNanos = clock.nowNanos() + clock.ticksNanos(settings.initLimitTicks());
-        } else if (clock.nowNanos() >= giveUpAtNanos) {
+            rejoinLimit.stop();
+        } else if (rejoinLimit.isStopped()) {
+            rejoinLimit.start(clock.nowNanos(), clock.ticksNanos(settings.initLimitTicks()));
+        } else if (rejoinLimit.isDue(clock.nowNanos())) {
             hasGivenUp = true;
-            giveUpAtNanos = Long.MAX_VALUE;
+            rejoinLimit.stop();
             context.outbox().emit(new Effect.CannotRejoin(rejoining.servers()));
         }
     }
 
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean tryEnterReadOnly() {
-        if (enteredReadOnly
-                || !settings.service().readOnlyMode()
-                || clock.nowNanos() < readOnlyAtNanos
-                || !context.mayVote()
-                || context.needsSnapshot()) {
+        if (!readOnlyDelay.isDue(clock.nowNanos()) || !context.mayVote() || context.needsSnapshot()) {
             return false;
         }
-        enteredReadOnly = true;
+        readOnlyDelay.stop();
         return true;
     }
 
@@ -231,7 +227,7 @@ public final class Looking implements Role {
     /// After an interrupted synchronization, the last zxid may be of a later epoch than `currentEpoch`. The log
     /// then contains that epoch's whole initial history, which precedes its txns, so the epoch can be adopted.
     private boolean tryStartElection() {
-        if (!history.isIdle() || clock.nowNanos() < notBeforeNanos) {
+        if (!history.isIdle() || electionDelay.isRunning(clock.nowNanos())) {
             return false;
         }
         history.applyWholeLog(pipeline::onAppliedUncommitted);
@@ -289,11 +285,11 @@ public final class Looking implements Role {
     @Override
     public long wakeAtNanos() {
         if (!electionStarted) {
-            return clock.nowNanos() < notBeforeNanos ? notBeforeNanos : Long.MAX_VALUE;
+            return electionDelay.isRunning(clock.nowNanos()) ? electionDelay.atNanos() : Long.MAX_VALUE;
         }
-        boolean awaitsReadOnly = settings.service().readOnlyMode() && clock.nowNanos() < readOnlyAtNanos;
-        long electionNanos = Math.min(election.wakeAtNanos(), giveUpAtNanos);
-        return awaitsReadOnly ? Math.min(readOnlyAtNanos, electionNanos) : electionNanos;
+        boolean awaitsReadOnly = readOnlyDelay.isRunning(clock.nowNanos());
+        long electionNanos = Math.min(election.wakeAtNanos(), rejoinLimit.atNanos());
+        return awaitsReadOnly ? Math.min(readOnlyDelay.atNanos(), electionNanos) : electionNanos;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.roles.leader.Serving;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
@@ -249,9 +250,9 @@ public final class Replica {
 
     private void restore(Tree tree) {
         if (role instanceof Leading leading
-                && leading.mayRestore()
+                && leading.leadership().phase() instanceof Serving serving
                 && !membership.configurations().isChanging()) {
-            restoredZxid = leading.restore(tree);
+            restoredZxid = serving.restore(tree);
         } else {
             String failure = "only an active leader can restore a snapshot, and not during a reconfiguration";
             outbox.emit(new Effect.Restored(tree.zxid(), failure));
@@ -344,7 +345,7 @@ public final class Replica {
                         context.localSessions().size(),
                         pipeline.connections()),
                 role.learners(),
-                leading == null ? 0 : leading.outstandingProposals(),
+                leading == null ? 0 : leading.leadership().outstandingProposals(),
                 membership.config(),
                 tree.pastDigests(),
                 pipeline.isHolding(),
@@ -358,7 +359,9 @@ public final class Replica {
         boolean hasLocal = context.settings().service().newSessions() != NewSessions.GLOBAL;
         return new SessionsAndWatches(
                 tree(),
-                role instanceof Leading leading ? toWallClock(leading.expiries()) : null,
+                role instanceof Leading leading
+                        ? toWallClock(leading.leadership().expiries())
+                        : null,
                 hasLocal ? toWallClock(context.localSessions().expiries()) : null,
                 pipeline.listWatches());
     }

@@ -5,6 +5,8 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ public final class LeaderTimeout {
     private long pauseAtNanos;
 
     private int doublings = DOUBLINGS_AT_START;
-    private long attemptEndsAtNanos = Long.MAX_VALUE;
+    private final Timer attempt = new Timer(Timeout.EPOCH_ATTEMPT);
 
     private @Nullable Object scannedSessions;
     private long minSessionTimeoutNanos;
@@ -100,17 +102,18 @@ public final class LeaderTimeout {
     /// that it has not sufficed; `Long.MAX_VALUE` if only `initLimit` applies.
     public long startAttempt() {
         FailoverSettings failover = settings.failover();
-        if (clock.nowNanos() >= attemptEndsAtNanos) {
+        if (attempt.isDue(clock.nowNanos())) {
             doublings++;
         }
         long nanos = failover.handOverNanos() << doublings;
         boolean applies = failover.detectsSilence() && nanos < clock.ticksNanos(settings.initLimitTicks());
-        attemptEndsAtNanos = applies ? clock.nowNanos() + nanos : Long.MAX_VALUE;
-        return applies ? nanos : Long.MAX_VALUE;
+        long patienceNanos = applies ? nanos : Timer.NEVER;
+        attempt.start(clock.nowNanos(), patienceNanos);
+        return patienceNanos;
     }
 
     void onSynchronized() {
         doublings = 0;
-        attemptEndsAtNanos = Long.MAX_VALUE;
+        attempt.stop();
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.replica.state;
 import io.quorate.model.ServerId;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
 
 /// The oracle of a two-server ensemble: an external source that permits one server to continue alone when the
@@ -23,7 +25,7 @@ public final class Oracle {
     private final Outbox outbox;
     private boolean configured;
     private boolean alone;
-    private long permittedUntilNanos = Long.MIN_VALUE;
+    private final Timer permission = new Timer(Timeout.ORACLE_PERMISSION);
 
     Oracle(ServerId self, Membership membership, ReplicaClock clock, Outbox outbox) {
         this.self = self;
@@ -34,7 +36,11 @@ public final class Oracle {
 
     public void onRead(boolean mayLeadAlone, long readAtNanos) {
         configured = true;
-        permittedUntilNanos = mayLeadAlone ? readAtNanos + clock.ticksNanos(PERMISSION_TICKS) : Long.MIN_VALUE;
+        if (mayLeadAlone) {
+            permission.start(readAtNanos, clock.ticksNanos(PERMISSION_TICKS));
+        } else {
+            permission.stop();
+        }
     }
 
     /// Whether the oracle applies: it is configured, and the ensemble has exactly two voters and no groups.
@@ -44,7 +50,7 @@ public final class Oracle {
     }
 
     private boolean permits() {
-        return clock.nowNanos() < permittedUntilNanos
+        return permission.isRunning(clock.nowNanos())
                 && applies()
                 && membership.config().isVoter(self);
     }

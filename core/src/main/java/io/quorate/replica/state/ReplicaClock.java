@@ -34,11 +34,6 @@ public final class ReplicaClock {
         return wallMillis;
     }
 
-    /// The time `nanos` from now; `Long.MAX_VALUE` stands for never in both.
-    public long after(long nanos) {
-        return nanos == Long.MAX_VALUE ? nanos : nowNanos + nanos;
-    }
-
     public long ticksNanos(int ticks) {
         return TimeUnit.MILLISECONDS.toNanos((long) ticks * tickMillis);
     }

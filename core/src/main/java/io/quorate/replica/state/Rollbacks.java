@@ -7,6 +7,8 @@ import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Settings;
 import io.quorate.zab.election.Election;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,8 +40,8 @@ public final class Rollbacks {
     private boolean isBroadcasting;
     private boolean isUnsaved;
     private boolean isUnannounced;
-    private long saveAtNanos = Long.MIN_VALUE;
-    private long announceAtNanos = Long.MIN_VALUE;
+    private final Timer savePause = new Timer(Timeout.MARKS_SAVE);
+    private final Timer announcePause = new Timer(Timeout.MARKS_ANNOUNCE);
     private boolean hasRefusedTruncation;
     private boolean hasRequestedSnapshot;
 
@@ -106,14 +108,14 @@ public final class Rollbacks {
             isUnsaved = true;
             isUnannounced = true;
         }
-        if (isUnsaved && (now >= saveAtNanos || !isBroadcasting)) {
+        if (isUnsaved && (!savePause.isRunning(now) || !isBroadcasting)) {
             isUnsaved = false;
-            saveAtNanos = now + SAVE_NANOS;
+            savePause.start(now, SAVE_NANOS);
             outbox.emit(new Effect.Progressed(marks.toSave()));
         }
-        if (isBroadcasting && isUnannounced && now >= announceAtNanos) {
+        if (isBroadcasting && isUnannounced && !announcePause.isRunning(now)) {
             isUnannounced = false;
-            announceAtNanos = now + announceNanos;
+            announcePause.start(now, announceNanos);
             updateReport.run();
             listeners.forEach(announce);
         } else if (unanswered != null && election.isSearching()) {
@@ -125,7 +127,9 @@ public final class Rollbacks {
     /// When {@link #afterStep} is due.
     public long wakeAtNanos() {
         return isBroadcasting
-                ? Math.min(isUnsaved ? saveAtNanos : Long.MAX_VALUE, isUnannounced ? announceAtNanos : Long.MAX_VALUE)
+                ? Math.min(
+                        isUnsaved ? savePause.atNanos() : Long.MAX_VALUE,
+                        isUnannounced ? announcePause.atNanos() : Long.MAX_VALUE)
                 : Long.MAX_VALUE;
     }
 

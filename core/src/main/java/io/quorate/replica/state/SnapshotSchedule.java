@@ -3,6 +3,8 @@ package io.quorate.replica.state;
 import io.quorate.model.Zxid;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.SnapshotLimits;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.SplittableRandom;
 
 /// Decides when to take the next snapshot: after a random number of txns or bytes, between half of the limit and
@@ -27,7 +29,7 @@ public final class SnapshotSchedule {
     private long bytesLimit;
     private boolean inProgress;
     private long startedAtNanos;
-    private long pausedUntilNanos = Long.MIN_VALUE;
+    private final Timer pause = new Timer(Timeout.SNAPSHOT_PAUSE);
 
     /// @param znodes the number of znodes at startup
     public SnapshotSchedule(SnapshotLimits limits, int znodes, Recovered.Replayed replayed, SplittableRandom random) {
@@ -47,7 +49,7 @@ public final class SnapshotSchedule {
             lastZxid = zxid;
         }
         boolean thresholdReached = txnsLeft <= 0 || loggedBytes >= bytesLimit;
-        if (!thresholdReached || inProgress || nowNanos < pausedUntilNanos) {
+        if (!thresholdReached || inProgress || pause.isRunning(nowNanos)) {
             return false;
         }
         inProgress = true;
@@ -58,7 +60,7 @@ public final class SnapshotSchedule {
 
     public void onSnapshotTaken(long nowNanos) {
         inProgress = false;
-        pausedUntilNanos = nowNanos + PAUSE_FACTOR * (nowNanos - startedAtNanos);
+        pause.start(nowNanos, PAUSE_FACTOR * (nowNanos - startedAtNanos));
     }
 
     private void drawThresholds(int znodes, long loggedBytes) {

@@ -1,5 +1,7 @@
 package io.quorate.zab.election;
 
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
 
 /// Timing for a candidate that is a voter only in the proposed configuration. Servers that do not know that
@@ -10,26 +12,26 @@ final class Candidacy {
     private static final long MAX_PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private long periodNanos = MIN_PERIOD_NANOS;
-    private long endsAtNanos = Long.MAX_VALUE;
-    private long notBeforeNanos = Long.MIN_VALUE;
+    private final Timer running = new Timer(Timeout.CANDIDACY);
+    private final Timer pause = new Timer(Timeout.CANDIDACY_PAUSE);
 
     void begin(long nowNanos) {
-        endsAtNanos = nowNanos + periodNanos;
+        running.start(nowNanos, periodNanos);
     }
 
     void end(long nowNanos) {
-        endsAtNanos = Long.MAX_VALUE;
-        notBeforeNanos = nowNanos + periodNanos;
+        running.stop();
+        pause.start(nowNanos, periodNanos);
         periodNanos = Math.min(2 * periodNanos, MAX_PERIOD_NANOS);
     }
 
     /// `Long.MAX_VALUE` while this server is not a candidate.
     long endsAtNanos() {
-        return endsAtNanos;
+        return running.atNanos();
     }
 
     /// The earliest start of the next candidacy.
-    long notBeforeNanos() {
-        return notBeforeNanos;
+    long nextStartNanos(long nowNanos) {
+        return pause.postpone(nowNanos);
     }
 }

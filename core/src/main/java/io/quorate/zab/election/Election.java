@@ -10,6 +10,8 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,10 +74,10 @@ public final class Election {
     /// When each non-voter was last answered during an election.
     private final Map<ServerId, Long> nonVoterReplyNanos = new TreeMap<>();
 
-    private long resendAtNanos;
+    private final Timer resend = new Timer(Timeout.VOTE_RESEND);
     private long resendIntervalNanos;
-    private long finalizeAtNanos = Long.MAX_VALUE;
-    private long lowerRoundAtNanos = Long.MIN_VALUE;
+    private final Timer finalizeWait = new Timer(Timeout.VOTE_FINALIZE);
+    private final Timer lowerRoundPause = new Timer(Timeout.LOWER_ROUND);
     private Candidacy candidacy = new Candidacy();
     private @Nullable Sentence lastCount;
     private PeerReport report = PeerReport.NONE;
@@ -142,8 +144,8 @@ public final class Election {
         initial = eligibility.initialVote(lastZxid, round, currentEpoch);
         currentVote = initial;
         resendIntervalNanos = backoff.first();
-        resendAtNanos = nowNanos + resendIntervalNanos;
-        finalizeAtNanos = Long.MAX_VALUE;
+        resend.start(nowNanos, resendIntervalNanos);
+        finalizeWait.stop();
         candidacy = new Candidacy();
         if (initial.leader().equals(NO_CANDIDATE)) {
             output.explain(
@@ -248,29 +250,31 @@ public final class Election {
 
     /// When {@link #onTick} is due.
     public long wakeAtNanos() {
-        return searching ? Math.min(candidacy.endsAtNanos(), Math.min(resendAtNanos, finalizeAtNanos)) : Long.MAX_VALUE;
+        return searching
+                ? Math.min(candidacy.endsAtNanos(), Math.min(resend.atNanos(), finalizeWait.atNanos()))
+                : Long.MAX_VALUE;
     }
 
     public void onTick(long nowNanos) {
         if (!searching) {
             return;
         }
-        if (nowNanos >= finalizeAtNanos) {
-            finalizeAtNanos = Long.MAX_VALUE;
+        if (finalizeWait.isDue(nowNanos)) {
+            finalizeWait.stop();
             if (thisRound.isQuorumFor(ownVote())) {
                 decide(proposal);
             } else if (mayVote()
                     && eligibility.mustBecomeCandidate(proposal)
-                    && nowNanos >= candidacy.notBeforeNanos()) {
+                    && nowNanos >= candidacy.nextStartNanos(nowNanos)) {
                 becomeCandidate(nowNanos);
             } else {
                 countVotes(nowNanos);
             }
         } else if (nowNanos >= candidacy.endsAtNanos()) {
             withdrawCandidacy(nowNanos);
-        } else if (nowNanos >= resendAtNanos) {
+        } else if (resend.isDue(nowNanos)) {
             resendIntervalNanos = backoff.after(resendIntervalNanos);
-            resendAtNanos = nowNanos + resendIntervalNanos;
+            resend.start(nowNanos, resendIntervalNanos);
             sendToVoters(proposal);
         }
     }
@@ -413,10 +417,10 @@ public final class Election {
         ReceivedVote earlier = thisRound.of(received.from());
         thisRound.add(received);
         if (joins || (eligibility.isIneligible(proposal) && !proposal.equals(initial))) {
-            finalizeAtNanos = Long.MAX_VALUE;
+            finalizeWait.stop();
             propose(isBetter(vote, initial) ? switchTo(received, initial) : initial);
         } else if (isBetter(vote, proposal)) {
-            finalizeAtNanos = Long.MAX_VALUE;
+            finalizeWait.stop();
             propose(switchTo(received, proposal));
         } else if ((earlier == null || earlier.state() != ServerState.LOOKING) && isBetter(proposal, vote)) {
             // The sender may have missed this server's vote while it still had a leader.
@@ -428,7 +432,7 @@ public final class Election {
     private void enterRound(long newRound) {
         round = newRound;
         thisRound.clear();
-        finalizeAtNanos = Long.MAX_VALUE;
+        finalizeWait.stop();
         initial = withRound(initial, round);
     }
 
@@ -440,10 +444,10 @@ public final class Election {
             output.send(from, notification(ServerState.LOOKING, proposal));
             return false;
         }
-        if (nowNanos < lowerRoundAtNanos) {
+        if (lowerRoundPause.isRunning(nowNanos)) {
             return false;
         }
-        lowerRoundAtNanos = nowNanos + backoff.first();
+        lowerRoundPause.start(nowNanos, backoff.first());
         return true;
     }
 
@@ -512,15 +516,14 @@ public final class Election {
             explainCount(Sentence.of(
                     "%s, %s: stays LOOKING", thisRound.describeCount(own), thisRound.describeRequiredQuorum()));
             if (eligibility.mustBecomeCandidate(proposal)) {
-                long begin = Math.max(nowNanos, candidacy.notBeforeNanos());
-                finalizeAtNanos = Math.min(finalizeAtNanos, begin + FINALIZE_WAIT_NANOS);
+                finalizeWait.dueBy(candidacy.nextStartNanos(nowNanos) + FINALIZE_WAIT_NANOS);
             }
         } else if (thisRound.isUnanimousFor(own, disconnected)) {
             decide(proposal);
-        } else if (finalizeAtNanos == Long.MAX_VALUE) {
+        } else if (finalizeWait.isStopped()) {
             explainCount(Sentence.of(
                     "%s: a %s; waits briefly for a better vote", thisRound.describeCount(own), thisRound.quorumName()));
-            finalizeAtNanos = nowNanos + FINALIZE_WAIT_NANOS;
+            finalizeWait.start(nowNanos, FINALIZE_WAIT_NANOS);
         }
     }
 
@@ -547,7 +550,7 @@ public final class Election {
     private void settle(Vote vote) {
         searching = false;
         alone = false;
-        finalizeAtNanos = Long.MAX_VALUE;
+        finalizeWait.stop();
         currentVote = withRound(vote, round);
         if (vote.leader().equals(self)) {
             state = ServerState.LEADING;

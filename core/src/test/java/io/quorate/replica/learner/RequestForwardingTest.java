@@ -19,7 +19,8 @@ final class RequestForwardingTest {
     private static final PeerMessage.Revalidate MOVE = new PeerMessage.Revalidate(SESSION, 4000);
 
     private final List<PeerMessage.FromLearner> toLeader = new ArrayList<>();
-    private final RequestForwarding forwarding = new RequestForwarding(toLeader::add);
+    private final RequestForwarding forwarding =
+            new RequestForwarding(toLeader::add, new PeerMessage.LeaderInfo(1, 0x10000), false);
 
     @Test
     void requestsFromThePreviousObserverAreDroppedAfterAMove() {

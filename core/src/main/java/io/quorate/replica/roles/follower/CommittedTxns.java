@@ -1,4 +1,4 @@
-package io.quorate.replica.roles;
+package io.quorate.replica.roles.follower;
 
 import io.quorate.model.Sentence;
 import io.quorate.model.SessionId;

@@ -1,0 +1,89 @@
+package io.quorate.replica.roles.follower;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Event;
+import io.quorate.replica.learner.DeferredSnapshot;
+import java.util.OptionalLong;
+
+/// Accepts the new epoch, which is a promise to ignore older leaders. Sends ACKEPOCH when that is durable, and waits
+/// for DIFF, TRUNC or SNAP.
+final class AcceptingEpoch extends FollowerPhase {
+    final PeerMessage.LeaderInfo leaderInfo;
+    final DeferredSnapshot deferredSnapshot;
+    private boolean isAcknowledged;
+
+    AcceptingEpoch(Connecting previous, PeerMessage.LeaderInfo leaderInfo) {
+        super(previous);
+        this.leaderInfo = leaderInfo;
+        boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver();
+        deferredSnapshot = new DeferredSnapshot(context.settings(), context.membership(), context.clock(), defers);
+    }
+
+    @Override
+    public String name() {
+        return "discovery";
+    }
+
+    FollowerPhase enter() {
+        link.onLeaderInfo(leaderInfo.failover());
+        context.standing().onAdmitted();
+        long epoch = leaderInfo.newEpoch();
+        if (epoch == history.acceptedEpoch()) {
+            acknowledgeEpoch(OptionalLong.empty());
+        } else {
+            history.saveEpochs(epoch, history.currentEpoch());
+        }
+        return this;
+    }
+
+    @Override
+    public FollowerPhase onEvent(Event event) {
+        if (event instanceof Event.EpochsSaved && !isAcknowledged) {
+            acknowledgeEpoch(OptionalLong.of(history.currentEpoch()));
+        }
+        return this;
+    }
+
+    /// @param currentEpoch empty if the epoch was accepted before, so that the promise must not count again
+    private void acknowledgeEpoch(OptionalLong currentEpoch) {
+        isAcknowledged = true;
+        PeerMessage.AckEpoch request = context.standing().rollbacks().snapshotRequest(currentEpoch);
+        if (request != null) {
+            link.send(request);
+        } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
+            link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch));
+        } else {
+            link.send(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
+        }
+    }
+
+    @Override
+    public FollowerPhase onPacket(PeerMessage.FromLeader message) {
+        if (!isAcknowledged) {
+            return super.onPacket(message);
+        }
+        return switch (message) {
+            case PeerMessage.Diff ignored -> startSync(SyncMode.DIFF);
+            case PeerMessage.Snap ignored -> startSync(SyncMode.SNAP);
+            case PeerMessage.Trunc(Zxid end) -> new Truncating(startSync(SyncMode.TRUNC)).enter(end);
+            default -> super.onPacket(message);
+        };
+    }
+
+    private ReceivingHistory startSync(SyncMode mode) {
+        context.outbox().emit(role.entered("synchronization - " + mode.text()));
+        return new ReceivingHistory(this, mode);
+    }
+
+    @Override
+    public boolean mayBeRejected() {
+        return true;
+    }
+
+    /// If this server withheld its history and no epoch was established, the quorum needs it next time.
+    @Override
+    public void leave() {
+        context.setNeededForQuorum(deferredSnapshot.hasWithheldHistory());
+    }
+}

@@ -1,0 +1,159 @@
+package io.quorate.replica.roles.leader;
+
+import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.leader.Admissions;
+import io.quorate.replica.leader.ConnectedLearners;
+import io.quorate.replica.leader.Learner;
+import io.quorate.replica.leader.LearnerSynchronizer;
+import io.quorate.replica.leader.OutstandingProposals;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.zab.discovery.Discovery;
+import java.util.function.BiConsumer;
+
+/// Takes each learner from FOLLOWERINFO to UPTODATE. After each of its packets, the leader's phase decides whether it
+/// goes on at once, or waits for a quorum.
+final class LearnerHandshakes {
+    final LearnerSynchronizer synchronizer;
+
+    private final Leadership leadership;
+    private final ServerContext context;
+    private final Membership membership;
+    private final ConnectedLearners learners;
+    private final Discovery discovery;
+    private final OutstandingProposals proposals;
+    private final Admissions admissions;
+    private final BiConsumer<Learner, PeerMessage.LearnerInfo> admit = this::admit;
+
+    LearnerHandshakes(Leadership leadership) {
+        this.leadership = leadership;
+        context = leadership.context;
+        membership = context.membership();
+        learners = leadership.learners;
+        discovery = leadership.discovery;
+        proposals = leadership.proposals;
+        admissions = new Admissions(context, learners.all(), leadership.heartbeats);
+        synchronizer = new LearnerSynchronizer(
+                context, learners.all(), this::sendNewLeader, this::synchronize, learners::drop);
+    }
+
+    // ---- discovery
+
+    void onLearnerInfo(Learner learner, PeerMessage.LearnerInfo info) {
+        if (!learners.identify(learner, info)) {
+            return;
+        }
+        leadership.broadcast.onLearnersChanged();
+        if (!admissions.defer(learner, info)) {
+            admit(learner, info);
+        } else if (leadership.phase() instanceof Establishing && discovery.reliesOn(info.server())) {
+            leadership.stepDownFor(
+                    Sentence.of("server %s has lost its data since it joined this epoch", info.server()));
+        }
+    }
+
+    /// Goes on with the rejoining voters that have waited long enough.
+    void admitConfirmed() {
+        admissions.admitConfirmed(admit);
+    }
+
+    private void admit(Learner learner, PeerMessage.LearnerInfo info) {
+        if (isMember(info.server())) {
+            context.recordAcceptedEpoch(info.acceptedEpoch());
+        }
+        discovery.onLearnerInfo(info.server(), info.observer(), info.acceptedEpoch());
+        leadership.phase().onAdmitted(learner, info);
+    }
+
+    private boolean isMember(ServerId server) {
+        return membership.configurations().member(server) != null;
+    }
+
+    /// For a learner that had no part in the choice of the epoch.
+    void proposeChosenEpoch(Learner learner, PeerMessage.LearnerInfo info) {
+        if (isMember(info.server()) && info.acceptedEpoch() > discovery.epoch()) {
+            // The learner cannot accept a lower epoch, so it could never follow this leader.
+            leadership.stepDownFor(Sentence.of(
+                    "server %s has accepted epoch %d, which is higher than this leader's epoch %d",
+                    info.server(), info.acceptedEpoch(), discovery.epoch()));
+        } else {
+            sendLeaderInfo(learner);
+        }
+    }
+
+    void sendLeaderInfo(Learner learner) {
+        learner.setStage(Learner.Stage.EPOCH_PROPOSED);
+        var failover = new PeerMessage.Failover(
+                context.settings().failover().leaderTimeoutMillis(),
+                leadership.broadcast.logsSessionMoves(),
+                leadership.broadcast.graceMillis());
+        learners.send(
+                learner,
+                learner.leaderInfo(
+                        discovery.epoch(), context.settings().writes().extensions(), failover));
+    }
+
+    void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {
+        ServerId server = learner.server();
+        if (learner.stage() != Learner.Stage.EPOCH_PROPOSED || server == null) {
+            context.outbox().warn("Learner %s sent an unexpected ACKEPOCH; closed the link".formatted(server));
+            learners.drop(learner);
+            return;
+        }
+        var verdict = discovery.onAckEpoch(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch());
+        if (verdict == Discovery.Verdict.MORE_RECENT && membership.config().isVoter(server) && !isIndispensable()) {
+            learners.reject(learner, server, "its history is more recent than this leader's");
+            return;
+        }
+        learner.onAckEpoch(ack);
+        leadership.phase().onEpochAccepted(learner);
+    }
+
+    /// Whether every quorum includes this server. If so, a txn that it lacks cannot have been committed.
+    private boolean isIndispensable() {
+        return membership.configurations().isIndispensable(context.settings().self())
+                && !context.oracle().applies();
+    }
+
+    // ---- synchronization
+
+    void synchronize(Learner learner) {
+        if (!synchronizer.start(learner)) {
+            context.outbox()
+                    .warn("Rejected observer %s: too many learners are being synchronized".formatted(learner.server()));
+            learners.drop(learner);
+        }
+    }
+
+    /// The learner has been sent all applied txns. It now gets the pending txns, NEWLEADER and all new proposals.
+    private void sendNewLeader(Learner learner) {
+        proposals.sendPending(learner);
+        synchronizer.sendNewLeader(
+                learner, discovery.epoch(), membership.configurations().newest());
+    }
+
+    void onAckNewLeader(Learner learner, Zxid zxid) {
+        if (learner.stage() == Learner.Stage.SYNCHRONIZING && zxid.equals(Zxid.startOf(discovery.epoch()))) {
+            learner.setStage(Learner.Stage.SYNCHRONIZED);
+            proposals.onAck(learner, learner.syncedZxid());
+            leadership.phase().onSynchronized(learner);
+        }
+    }
+
+    /// Lets the learners serve whose whole history is committed.
+    void sendUpToDate() {
+        for (Learner learner : learners.all()) {
+            if (learner.stage() == Learner.Stage.SYNCHRONIZED && proposals.hasCommitted(learner.syncedZxid())) {
+                learner.setStage(Learner.Stage.ACTIVE);
+                // Proposals were queued behind the synchronization, so their timeout starts now.
+                learner.onTransferProgress(context.clock().nowNanos());
+                learners.send(learner, new PeerMessage.UpToDate());
+                leadership.heartbeats.onUpToDate(learner);
+                leadership.broadcast.renewals().onUpToDate(learner);
+            }
+        }
+    }
+}

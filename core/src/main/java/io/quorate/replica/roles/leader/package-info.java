@@ -1,0 +1,15 @@
+/// The phases of a leader. Each has only its own state, and creates the next one; `Leadership` has the parts that last.
+///
+/// | phase | ends when | next |
+/// | --- | --- | --- |
+/// | `Discovering` | a quorum has accepted the new epoch | `Synchronizing` |
+/// | `Synchronizing` | a quorum has acknowledged NEWLEADER | `Serving` |
+/// | `Serving` | a successor is named; an operator restores a snapshot | `HandingOver`; `Restoring` |
+/// | `HandingOver` | the successor has disconnected | - |
+/// | `Restoring` | the snapshot is durable | - |
+///
+/// A learner may connect in any phase. `LearnerHandshakes` takes it as far as the leader itself has come.
+@NullMarked
+package io.quorate.replica.roles.leader;
+
+import org.jspecify.annotations.NullMarked;

@@ -16,13 +16,13 @@
 /// | --- | --- | --- |
 /// | `state` | the history, membership and clock, which a server has in every role | |
 /// | `clients` | the processing of client requests | `state` |
-/// | `learner` | the parts of a follower or observer, and a guide to how it catches up | `state`, `clients` |
+/// | `learner` | the parts of a follower or observer | `state`, `clients` |
 /// | `leader` | the parts of a leader or observer master | the three above |
-/// | `roles` | the replica, its roles and their transitions | all of them |
+/// | `roles` | the replica, its roles and their phases | all of them |
 ///
 /// The same events always produce the same effects. An acknowledgement, vote or reply is sent only after the
 /// state that it reports is durable. A role never blocks: the result of a slow operation arrives as an event, and
-/// the role's fields record which event it is waiting for.
+/// the role's phase records which event it is waiting for.
 @NullMarked
 package io.quorate.replica;
 

@@ -21,6 +21,8 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
@@ -40,6 +42,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -100,7 +103,7 @@ class MalformedInputTest {
                 Arguments.of(
                         "leaderInfo",
                         packet(new PeerMessage.LeaderInfo(
-                                1, 0x10000, true, false, new PeerMessage.Failover(800, true))),
+                                1, 0x10000, false, new PeerCapabilities(Set.of(Feature.values()), 0, 800, 1000))),
                         leader()),
                 Arguments.of(
                         "inSync", packet(new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(2)))), leader()),

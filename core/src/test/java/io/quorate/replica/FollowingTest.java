@@ -8,6 +8,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -102,7 +103,7 @@ final class FollowingTest {
         LinkId link = follow();
         step(new Event.LeaderConnected(link));
         sent();
-        step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(7, 0x11000, false, true)));
+        step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(7, 0x11000, true, PeerCapabilities.NONE)));
         assertThat(reportsLongCounters()).isTrue();
         assertThat(effects).doesNotHaveAnyElementsOfTypes(Effect.SaveEpochs.class, Effect.SendToPeer.class);
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);

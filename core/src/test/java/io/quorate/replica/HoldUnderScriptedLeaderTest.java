@@ -9,6 +9,8 @@ import io.quorate.model.Zxid;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
@@ -22,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Held clients of a follower whose leader acts as ZooKeeper does, unless a test says otherwise.
 class HoldUnderScriptedLeaderTest {
     private static final SessionId OTHER_SESSION = new SessionId(0x200000000000001L);
-    private static final PeerMessage.Failover LOGS_MOVES = new PeerMessage.Failover(0, true);
+    private static final PeerCapabilities LOGS_MOVES =
+            PeerCapabilities.of(Feature.FAILOVER, Feature.LOGGED_SESSION_MOVES);
     private static final Txn MOVED = new Txn.Failed(ErrorCode.SESSION_MOVED);
 
     private final ScriptedLeader leader = new ScriptedLeader();
@@ -279,11 +282,11 @@ class HoldUnderScriptedLeaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "the lost one", "the new one", "one in between"})
     void snapshotKeepsIdleClientsOnlyIfNoLeaderMayHaveRunZooKeeper(String zooKeeper) {
-        leader.failover = zooKeeper.equals("the lost one") ? null : LOGS_MOVES;
+        leader.failover = zooKeeper.equals("the lost one") ? PeerCapabilities.NONE : LOGS_MOVES;
         TestClient client = begin();
         LoggedTxn missed = leader.setData(OTHER_SESSION, 1);
         leader.breakLink();
-        leader.failover = zooKeeper.equals("the new one") ? null : LOGS_MOVES;
+        leader.failover = zooKeeper.equals("the new one") ? PeerCapabilities.NONE : LOGS_MOVES;
         long epoch = zooKeeper.equals("one in between") ? 3 : 2;
 
         leader.discover(epoch);

@@ -5,6 +5,8 @@ import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
@@ -16,7 +18,6 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Lets a test act as server 3, the leader of the only running server, 1. By default it is a ZooKeeper.
 final class ScriptedLeader {
@@ -24,7 +25,7 @@ final class ScriptedLeader {
     final TestEnsemble.Server follower = ensemble.server(1);
 
     /// What LEADERINFO announces.
-    PeerMessage.@Nullable Failover failover;
+    PeerCapabilities failover = PeerCapabilities.NONE;
 
     boolean extensions;
 
@@ -67,7 +68,8 @@ final class ScriptedLeader {
         // The ensemble's network must not find out that server 3 is down.
         ensemble.network.close(follower, link);
         follower.post(new Event.LeaderConnected(link));
-        send(new PeerMessage.LeaderInfo(epoch, PeerCodec.PROTOCOL_VERSION, extensions, false, failover));
+        send(new PeerMessage.LeaderInfo(
+                epoch, PeerCodec.PROTOCOL_VERSION, false, failover.with(Feature.EXTENSIONS, extensions)));
     }
 
     void notify(long from, ElectionNotification notification) {

@@ -281,6 +281,6 @@ final class StalledDiskTest {
     }
 
     private static ElectionNotification looking(long server) {
-        return new ElectionNotification(ServerState.LOOKING, new Vote(new ServerId(server), Zxid.ZERO, 9, 1), 2, "", 0);
+        return new ElectionNotification(ServerState.LOOKING, new Vote(new ServerId(server), Zxid.ZERO, 9, 1), 2, "");
     }
 }

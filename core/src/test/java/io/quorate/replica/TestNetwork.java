@@ -1,6 +1,8 @@
 package io.quorate.replica;
 
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.TestEnsemble.Server;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -190,7 +192,8 @@ final class TestNetwork {
                         info.server(),
                         info.protocolVersion(),
                         info.configVersion(),
-                        info.maxTxnBytes())
+                        info.capabilities().with(Feature.FAILOVER, false),
+                        PeerReport.NONE)
                 : message;
         deliver(from, link, to -> switch (sent) {
             case PeerMessage.FromLeader fromLeader when link.value() > 0 -> new Event.FromLeader(to, fromLeader);

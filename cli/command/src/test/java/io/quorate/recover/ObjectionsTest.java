@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -21,7 +22,8 @@ final class ObjectionsTest {
     private static MemberState reply(int id, ServerState state, long epoch, Zxid last, boolean rejoining) {
         var vote = new Vote(new ServerId(id), last, 1, epoch);
         var report = new PeerReport(rejoining, 0, 0, 0, 0, List.of());
-        return MemberState.of(new ServerId(id), new ElectionNotification(state, vote, 2, "", 0, false, report));
+        return MemberState.of(
+                new ServerId(id), new ElectionNotification(state, vote, 2, "", PeerCapabilities.NONE, false, report));
     }
 
     private static MemberState looking(int id, long epoch, Zxid last) {

@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
 ///                separated by '|'; very old servers send only their id, which is not negative
 ///
 /// notification   int state, long leader, long zxid, long round, long peerEpoch, int version, int length,
-///                configuration in UTF-8, optionally a {@link TxnLimitField}, a {@link FailoverFlag} and a
-///                {@link PeerReport}
+///                configuration in UTF-8, optionally {@link TaggedFields}
 /// ```
 public final class ElectionCodec {
     /// The maximum accepted length of a notification.
@@ -60,9 +59,8 @@ public final class ElectionCodec {
         } else {
             out.writeInt(FORMAT_WITH_CONFIG);
             out.writeString(notification.config());
-            TxnLimitField.write(notification.maxTxnBytes(), out);
-            FailoverFlag.write(notification.suspectsLeader(), out);
-            notification.report().write(out);
+            TaggedFields.of(notification.capabilities(), notification.suspectsLeader(), notification.report())
+                    .write(LegacyTrailers.NOTIFICATION, out);
         }
         return out.toByteArray();
     }
@@ -88,8 +86,9 @@ public final class ElectionCodec {
             return new ElectionNotification(state, vote, version, "");
         }
         String config = in.readNonNullString("configuration of a notification");
+        TaggedFields added = TaggedFields.read(LegacyTrailers.NOTIFICATION, in);
         return new ElectionNotification(
-                state, vote, version, config, TxnLimitField.read(in), FailoverFlag.read(in), PeerReport.read(in));
+                state, vote, version, config, added.capabilities(), added.suspectsLeader(), added.report());
     }
 
     private static ServerState readState(JuteReader in) {

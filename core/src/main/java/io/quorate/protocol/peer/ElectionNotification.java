@@ -4,26 +4,17 @@ package io.quorate.protocol.peer;
 ///
 /// @param formatVersion 0 before 3.4.6, 1 with a version field, 2 with a configuration
 /// @param config empty if the format has none
-/// @param maxTxnBytes the largest txn that the sender can read; 0 if not sent (ZooKeeper never sends it)
 /// @param suspectsLeader whether the sender still follows the leader in `vote`, but has stopped receiving its packets
 public record ElectionNotification(
         ServerState state,
         Vote vote,
         int formatVersion,
         String config,
-        int maxTxnBytes,
+        PeerCapabilities capabilities,
         boolean suspectsLeader,
         PeerReport report) {
-    public ElectionNotification(
-            ServerState state, Vote vote, int formatVersion, String config, int maxTxnBytes, boolean suspectsLeader) {
-        this(state, vote, formatVersion, config, maxTxnBytes, suspectsLeader, PeerReport.NONE);
-    }
-
-    public ElectionNotification(ServerState state, Vote vote, int formatVersion, String config, int maxTxnBytes) {
-        this(state, vote, formatVersion, config, maxTxnBytes, false);
-    }
-
+    /// As ZooKeeper sends it.
     public ElectionNotification(ServerState state, Vote vote, int formatVersion, String config) {
-        this(state, vote, formatVersion, config, 0);
+        this(state, vote, formatVersion, config, PeerCapabilities.NONE, false, PeerReport.NONE);
     }
 }

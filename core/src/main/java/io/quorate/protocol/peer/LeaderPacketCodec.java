@@ -16,13 +16,11 @@ import java.util.List;
 ///
 /// ```
 /// type                zxid                    data
-/// LEADERINFO          start of the new epoch  int protocolVersion, then optionally a long: EXTENSIONS_MARKER, or
-///                                             the first epoch with 40-bit counters if the version supports them;
-///                                             then optionally a FailoverFlag, int timeoutMillis,
-///                                             byte logsSessionMoves; then optionally int graceMillis
+/// LEADERINFO          start of the new epoch  int protocolVersion, then optionally TaggedFields, or a long:
+///                                             the first epoch with 40-bit counters if the version supports them
 /// DIFF                last of the diff        -
 /// TRUNC               last txn to keep        -
-/// SNAP                of the snapshot         - or a SnapshotPart; the snapshot, or its missing part, follows
+/// SNAP                of the snapshot         - or TaggedFields; the snapshot, or its missing part, follows
 /// NEWLEADER           start of the new epoch  the configuration's text
 /// UPTODATE            -1                      -
 /// PROPOSAL, INFORM    of the txn              the txn
@@ -40,11 +38,6 @@ import java.util.List;
 /// EXPIRIES            see ExpiriesCodec
 /// ```
 final class LeaderPacketCodec {
-    /// Signals that the leader supports the extension operations. ZooKeeper learners ignore data after the
-    /// version. Learners that support long counters would read this marker as an epoch, so it must not be sent
-    /// to them.
-    private static final long EXTENSIONS_MARKER = 0x51756f7261746531L;
-
     private LeaderPacketCodec() {}
 
     static PeerMessage.FromLeader read(Packet packet) {
@@ -53,7 +46,11 @@ final class LeaderPacketCodec {
             case Packet.LEADERINFO -> readLeaderInfo(zxid.epoch(), packet.requireData());
             case Packet.DIFF -> new PeerMessage.Diff(zxid);
             case Packet.TRUNC -> new PeerMessage.Trunc(zxid);
-            case Packet.SNAP -> new PeerMessage.Snap(zxid, SnapshotPart.read(packet.data()));
+            case Packet.SNAP ->
+                new PeerMessage.Snap(
+                        zxid,
+                        TaggedFields.read(LegacyTrailers.SNAPSHOT, packet.data())
+                                .snapshotPart());
             case Packet.NEWLEADER -> new PeerMessage.NewLeader(zxid, readConfig(packet));
             case Packet.UPTODATE -> new PeerMessage.UpToDate();
             case Packet.PROPOSAL -> new PeerMessage.Proposal(readTxn(packet));
@@ -122,16 +119,12 @@ final class LeaderPacketCodec {
 
     private static PeerMessage.FromLeader readLeaderInfo(long newEpoch, JuteReader data) {
         int protocolVersion = data.readInt();
-        boolean hasTrailer = data.remaining() >= Long.BYTES;
-        boolean extensions = hasTrailer && data.readLong() == EXTENSIONS_MARKER;
-        boolean longCounters = hasTrailer && !extensions && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
-        PeerMessage.Failover failover = !longCounters && FailoverFlag.read(data)
-                ? new PeerMessage.Failover(
-                        Math.max(0, data.readInt()),
-                        data.readBoolean(),
-                        data.remaining() < Integer.BYTES ? 0 : Math.max(0, data.readInt()))
-                : null;
-        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, extensions, longCounters, failover);
+        boolean hasMore = data.remaining() >= Long.BYTES;
+        PeerCapabilities leader =
+                TaggedFields.read(LegacyTrailers.LEADER_INFO, data).capabilities();
+        boolean longCounters =
+                hasMore && leader.mayRunZooKeeper() && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
+        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, longCounters, leader);
     }
 
     private static PeerMessage.FromLeader readInSync(JuteReader data) {
@@ -145,17 +138,10 @@ final class LeaderPacketCodec {
     private static void writeLeaderInfo(PeerMessage.LeaderInfo info, JuteWriter out) {
         int begin = Packet.beginData(Packet.LEADERINFO, Zxid.startOf(info.newEpoch()), out);
         out.writeInt(info.protocolVersion());
-        PeerMessage.Failover failover = info.failover();
-        if (info.extensions() || info.longCounters() || failover != null) {
-            out.writeLong(info.extensions() ? EXTENSIONS_MARKER : 0);
-        }
-        if (failover != null) {
-            FailoverFlag.write(true, out);
-            out.writeInt(failover.timeoutMillis());
-            out.writeBoolean(failover.logsSessionMoves());
-            if (failover.graceMillis() > 0) {
-                out.writeInt(failover.graceMillis());
-            }
+        if (info.longCounters()) {
+            out.writeLong(0);
+        } else {
+            TaggedFields.of(info.capabilities()).write(LegacyTrailers.LEADER_INFO, out);
         }
         Packet.endData(begin, List.of(), out);
     }
@@ -166,7 +152,7 @@ final class LeaderPacketCodec {
             return;
         }
         int begin = Packet.beginData(Packet.SNAP, snap.zxid(), out);
-        snap.received().write(out);
+        TaggedFields.of(snap.received()).write(LegacyTrailers.SNAPSHOT, out);
         Packet.endData(begin, List.of(), out);
     }
 

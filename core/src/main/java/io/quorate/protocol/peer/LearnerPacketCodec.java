@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 /// ```
 /// type                        zxid                         data
 /// FOLLOWERINFO, OBSERVERINFO  start of the accepted epoch  long server, int protocolVersion, long configVersion
-/// ACKEPOCH                    last in the log              int currentEpoch, or -1; optional SnapshotPart
+/// ACKEPOCH                    last in the log              int currentEpoch, or -1
 /// ACK                         of the acknowledged packet   -
 /// PING                        that of the leader's ping    { long session, int timeoutMillis }...
 /// REVALIDATE                  -1                           long session, int timeoutMillis
@@ -31,8 +31,7 @@ import java.util.OptionalLong;
 /// EXPIRIES                    see ExpiriesCodec
 /// ```
 ///
-/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link TxnLimitField},
-/// a {@link FailoverFlag} and a {@link PeerReport}.
+/// Only REQUEST carries identities, the client's. The packets of the first two rows may end with {@link TaggedFields}.
 final class LearnerPacketCodec {
     private static final int TOUCH_BYTES = 12;
     private static final int OLDEST_PROTOCOL_VERSION = 1;
@@ -64,7 +63,7 @@ final class LearnerPacketCodec {
             case PeerMessage.AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received) -> {
                 int begin = Packet.beginData(Packet.ACKEPOCH, lastZxid, out);
                 out.writeInt((int) currentEpoch.orElse(ALREADY_ACKNOWLEDGED));
-                received.write(out);
+                TaggedFields.of(received).write(LegacyTrailers.SNAPSHOT, out);
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Ack(Zxid zxid) -> Packet.write(Packet.ACK, zxid, out);
@@ -90,15 +89,15 @@ final class LearnerPacketCodec {
         ServerId server = new ServerId(data.readLong());
         int protocolVersion = data.remaining() < Integer.BYTES ? OLDEST_PROTOCOL_VERSION : data.readInt();
         long configVersion = data.remaining() < Long.BYTES ? 0 : data.readLong();
+        TaggedFields added = TaggedFields.read(LegacyTrailers.LEARNER_INFO, data);
         return new PeerMessage.LearnerInfo(
                 observer,
                 packet.zxid().epoch(),
                 server,
                 protocolVersion,
                 configVersion,
-                TxnLimitField.read(data),
-                FailoverFlag.read(data),
-                PeerReport.read(data));
+                added.capabilities(),
+                added.report());
     }
 
     private static void writeLearnerInfo(PeerMessage.LearnerInfo info, JuteWriter out) {
@@ -107,9 +106,7 @@ final class LearnerPacketCodec {
         out.writeLong(info.server().value());
         out.writeInt(info.protocolVersion());
         out.writeLong(info.configVersion());
-        TxnLimitField.write(info.maxTxnBytes(), out);
-        FailoverFlag.write(info.supportsFailover(), out);
-        info.report().write(out);
+        TaggedFields.of(info.capabilities(), false, info.report()).write(LegacyTrailers.LEARNER_INFO, out);
         Packet.endData(begin, List.of(), out);
     }
 
@@ -119,7 +116,7 @@ final class LearnerPacketCodec {
         return new PeerMessage.AckEpoch(
                 packet.zxid(),
                 epoch == ALREADY_ACKNOWLEDGED ? OptionalLong.empty() : OptionalLong.of(epoch),
-                SnapshotPart.read(data));
+                TaggedFields.read(LegacyTrailers.SNAPSHOT, data).snapshotPart());
     }
 
     /// Keeps the order of the packet.

@@ -9,7 +9,6 @@ import io.quorate.protocol.txn.LoggedTxn;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /// The messages between a leader and its learners, one record per packet type and direction.
 public sealed interface PeerMessage {
@@ -23,87 +22,38 @@ public sealed interface PeerMessage {
     sealed interface FromLeader extends PeerMessage {}
 
     /// FOLLOWERINFO or OBSERVERINFO: the first packet of a learner.
-    ///
-    /// @param maxTxnBytes the largest txn that the learner can read; 0 if not sent
-    /// @param supportsFailover whether the learner reads {@link Failover} and the packets that ZooKeeper lacks
     record LearnerInfo(
             boolean observer,
             long acceptedEpoch,
             ServerId server,
             int protocolVersion,
             long configVersion,
-            int maxTxnBytes,
-            boolean supportsFailover,
+            PeerCapabilities capabilities,
             PeerReport report)
             implements FromLearner {
+        /// As ZooKeeper sends it.
         public LearnerInfo(
-                boolean observer,
-                long acceptedEpoch,
-                ServerId server,
-                int protocolVersion,
-                long configVersion,
-                int maxTxnBytes,
-                boolean supportsFailover) {
+                boolean observer, long acceptedEpoch, ServerId server, int protocolVersion, long configVersion) {
             this(
                     observer,
                     acceptedEpoch,
                     server,
                     protocolVersion,
                     configVersion,
-                    maxTxnBytes,
-                    supportsFailover,
+                    PeerCapabilities.NONE,
                     PeerReport.NONE);
-        }
-
-        public LearnerInfo(
-                boolean observer,
-                long acceptedEpoch,
-                ServerId server,
-                int protocolVersion,
-                long configVersion,
-                int maxTxnBytes) {
-            this(observer, acceptedEpoch, server, protocolVersion, configVersion, maxTxnBytes, false);
-        }
-
-        public LearnerInfo(
-                boolean observer, long acceptedEpoch, ServerId server, int protocolVersion, long configVersion) {
-            this(observer, acceptedEpoch, server, protocolVersion, configVersion, 0);
         }
     }
 
     /// LEADERINFO: the epoch that the leader proposes.
     ///
-    /// @param extensions whether the leader supports the extension operations; ZooKeeper never does
     /// @param longCounters whether the ensemble uses zxids with 40-bit counters, as proposed for ZooKeeper
-    /// @param failover null if the leader or the learner runs ZooKeeper or an earlier release
-    record LeaderInfo(
-            long newEpoch,
-            int protocolVersion,
-            boolean extensions,
-            boolean longCounters,
-            @Nullable Failover failover) implements FromLeader {
-        public LeaderInfo(long newEpoch, int protocolVersion, boolean extensions, boolean longCounters) {
-            this(newEpoch, protocolVersion, extensions, longCounters, null);
-        }
-
-        public LeaderInfo(long newEpoch, int protocolVersion, boolean extensions) {
-            this(newEpoch, protocolVersion, extensions, false);
-        }
-
+    /// @param capabilities what this learner can rely on in the epoch
+    record LeaderInfo(long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities)
+            implements FromLeader {
+        /// As ZooKeeper sends it.
         public LeaderInfo(long newEpoch, int protocolVersion) {
-            this(newEpoch, protocolVersion, false);
-        }
-    }
-
-    /// What a learner can rely on in this epoch.
-    ///
-    /// @param timeoutMillis the leader pings several times within this time; 0 if it pings only twice per tick
-    /// @param logsSessionMoves whether the leader commits a txn before a session may resume on another server
-    /// @param graceMillis how long the leader keeps a session beyond its timeout; 0 if it does not confirm
-    /// sessions
-    record Failover(int timeoutMillis, boolean logsSessionMoves, int graceMillis) {
-        public Failover(int timeoutMillis, boolean logsSessionMoves) {
-            this(timeoutMillis, logsSessionMoves, 0);
+            this(newEpoch, protocolVersion, false, PeerCapabilities.NONE);
         }
     }
 

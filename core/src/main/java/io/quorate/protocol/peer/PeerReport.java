@@ -8,16 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a server tells the others about itself and the ensemble's past, at the end of a message:
+/// What a server tells the others about itself and the ensemble's past. The last two components are a
+/// {@link TaggedFields field} of their own, and the others are encoded as:
 ///
 /// ```
-/// long MARKER, boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes,
-/// long lastBackupMillis, int count, { long formerMember }...,
-/// optionally long PROGRESS_MARKER, boolean outdated, Progress
+/// boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, long lastBackupMillis,
+/// int count, { long formerMember }...
 /// ```
-///
-/// ZooKeeper and releases before 0.3.0 ignore these trailing bytes, and never send them. 0.3.0 ignores the optional
-/// part.
 ///
 /// @param rejoining whether the sender may lack txns that it has acknowledged, and must not count for a quorum
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if the sender knows of none
@@ -38,9 +35,6 @@ public record PeerReport(
         boolean outdated,
         @Nullable Progress progress) {
     public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
-
-    private static final long MARKER = 0x51756f7261746534L;
-    private static final long PROGRESS_MARKER = 0x51756f7261746550L;
 
     public PeerReport {
         formerMembers = List.copyOf(formerMembers);
@@ -69,10 +63,6 @@ public record PeerReport(
     }
 
     void write(JuteWriter out) {
-        if (equals(NONE)) {
-            return;
-        }
-        out.writeLong(MARKER);
         out.writeBoolean(rejoining);
         out.writeLong(recoveredEpoch);
         out.writeLong(birthMillis);
@@ -80,17 +70,9 @@ public record PeerReport(
         out.writeLong(lastBackupMillis);
         out.writeInt(formerMembers.size());
         formerMembers.forEach(server -> out.writeLong(server.value()));
-        if (progress != null) {
-            out.writeLong(PROGRESS_MARKER);
-            out.writeBoolean(outdated);
-            progress.write(out);
-        }
     }
 
     static PeerReport read(JuteReader in) {
-        if (!in.skipMarker(MARKER)) {
-            return NONE;
-        }
         boolean rejoining = in.readBoolean();
         long recoveredEpoch = in.readLong();
         if (recoveredEpoch < 0 || recoveredEpoch > Integer.MAX_VALUE) {
@@ -104,8 +86,7 @@ public record PeerReport(
         for (int left = in.readCount(Long.BYTES); left > 0; left--) {
             formerMembers.add(new ServerId(in.readLong()));
         }
-        PeerReport report = new PeerReport(
+        return new PeerReport(
                 rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
-        return in.skipMarker(PROGRESS_MARKER) ? report.with(in.readBoolean(), Progress.read(in)) : report;
     }
 }

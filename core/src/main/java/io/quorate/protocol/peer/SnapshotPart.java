@@ -4,13 +4,12 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
-import org.jspecify.annotations.Nullable;
 
 /// The prefix of a snapshot stream that a learner received before its connection broke. The learner appends it
 /// to ACKEPOCH. A leader that resumes the transfer echoes it as the data of SNAP:
 ///
 /// ```
-/// long MARKER, long zxid, long bytes, int checksum
+/// long zxid, long bytes, int checksum
 /// ```
 ///
 /// Leaders without this feature ignore the extra bytes and send the whole snapshot.
@@ -19,25 +18,17 @@ import org.jspecify.annotations.Nullable;
 public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
     public static final SnapshotPart NONE = new SnapshotPart(Zxid.UNKNOWN, 0, 0);
 
-    private static final long MARKER = 0x51756f7261746533L;
-
     public boolean isEmpty() {
         return bytes == 0;
     }
 
     void write(JuteWriter out) {
-        if (!isEmpty()) {
-            out.writeLong(MARKER);
-            out.writeLong(zxid.value());
-            out.writeLong(bytes);
-            out.writeInt(checksum);
-        }
+        out.writeLong(zxid.value());
+        out.writeLong(bytes);
+        out.writeInt(checksum);
     }
 
-    static SnapshotPart read(@Nullable JuteReader in) {
-        if (in == null || in.remaining() < Long.BYTES || in.readLong() != MARKER) {
-            return NONE;
-        }
+    static SnapshotPart read(JuteReader in) {
         var part = new SnapshotPart(new Zxid(in.readLong()), in.readLong(), in.readInt());
         if (part.bytes <= 0) {
             throw new MalformedException("partial snapshot has " + part.bytes + " bytes; expected 1 or more");

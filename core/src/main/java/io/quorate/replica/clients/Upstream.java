@@ -3,7 +3,10 @@ package io.quorate.replica.clients;
 import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import java.util.List;
+import java.util.Set;
 
 /// Receives the requests that local state cannot answer. It represents the leader, which may be this server.
 public interface Upstream {
@@ -40,6 +43,15 @@ public interface Upstream {
 
     /// How long the leader keeps a session beyond its timeout; 0 if it does not confirm sessions.
     int graceMillis();
+
+    /// What a learner can rely on if its requests go this way.
+    ///
+    /// @param leaderTimeoutMillis 0 if the learner gets no heartbeats
+    default PeerCapabilities capabilities(int leaderTimeoutMillis) {
+        return new PeerCapabilities(Set.of(Feature.FAILOVER), 0, leaderTimeoutMillis, graceMillis())
+                .with(Feature.EXTENSIONS, supportsExtensions())
+                .with(Feature.LOGGED_SESSION_MOVES, logsSessionMoves());
+    }
 
     /// Reports the touches so far. {@link RequestPipeline#onRenewed} is called when a quorum knows of them. Only for a
     /// leader with a grace.

@@ -2,6 +2,8 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
@@ -51,8 +53,7 @@ public final class Learner {
     private @Nullable ServerId server;
     private boolean observer;
     private boolean supportsLongCounters;
-    private boolean reportsTxnLimit;
-    private boolean supportsFailover;
+    private PeerCapabilities capabilities = PeerCapabilities.NONE;
     private boolean keepsExpiries;
 
     /// Null unless the learner gets heartbeats.
@@ -141,29 +142,25 @@ public final class Learner {
         server = info.server();
         observer = info.observer();
         supportsLongCounters = info.protocolVersion() >= PeerCodec.LONG_COUNTERS_VERSION;
-        reportsTxnLimit = info.maxTxnBytes() > 0;
-        supportsFailover = info.supportsFailover();
+        capabilities = info.capabilities();
         stage = Stage.INFO_RECEIVED;
     }
 
-    /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no extensions flag,
-    /// because it would read the flag as the first epoch with such counters.
-    public PeerMessage.LeaderInfo leaderInfo(long epoch, boolean extensions, PeerMessage.Failover failover) {
-        return new PeerMessage.LeaderInfo(
-                epoch,
-                PROTOCOL_VERSION,
-                extensions && !supportsLongCounters,
-                false,
-                supportsFailover ? failover : null);
+    /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no capabilities,
+    /// because it would read them as the first epoch with such counters.
+    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader) {
+        boolean extensions = leader.has(Feature.EXTENSIONS) && !supportsLongCounters;
+        PeerCapabilities offered = supportsFailover() ? leader : PeerCapabilities.NONE;
+        return new PeerMessage.LeaderInfo(epoch, PROTOCOL_VERSION, false, offered.with(Feature.EXTENSIONS, extensions));
     }
 
     /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.
     public boolean takesPartInFailover() {
-        return supportsFailover && stage == Stage.ACTIVE;
+        return supportsFailover() && stage == Stage.ACTIVE;
     }
 
     boolean supportsFailover() {
-        return supportsFailover;
+        return capabilities.has(Feature.FAILOVER);
     }
 
     void markKeepsExpiries() {
@@ -203,7 +200,7 @@ public final class Learner {
 
     /// A backup needs every txn, whereas a server needs only the current state.
     boolean isBackup() {
-        return observer && !reportsTxnLimit && server != null && server.value() >= FIRST_BACKUP_ID;
+        return observer && capabilities.mayRunZooKeeper() && server != null && server.value() >= FIRST_BACKUP_ID;
     }
 
     public Stage stage() {
@@ -221,7 +218,7 @@ public final class Learner {
     /// Whether the learner runs ZooKeeper. ZooKeeper buffers a DIFF in memory until it is complete, and may keep
     /// snapshots that contain truncated txns.
     boolean runsZooKeeper() {
-        return !reportsTxnLimit;
+        return capabilities.mayRunZooKeeper();
     }
 
     /// The last zxid that the learner reported in ACKEPOCH.

@@ -143,12 +143,7 @@ public final class ObserverMaster {
             observers.reject(observer, info.server(), "it is a follower, and an observer master serves only observers");
         } else if (observers.identify(observer, info)) {
             observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-            observers.send(
-                    observer,
-                    observer.leaderInfo(
-                            epoch,
-                            leader.supportsExtensions(),
-                            new PeerMessage.Failover(0, leader.logsSessionMoves(), leader.graceMillis())));
+            observers.send(observer, observer.leaderInfo(epoch, leader.capabilities(0)));
         }
     }
 

@@ -6,6 +6,8 @@ import io.quorate.model.ServerId;
 import io.quorate.operation.RequestSize;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
@@ -21,7 +23,6 @@ import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// A learner's link to its leader or observer master: connects, sends, and decides when the leader has timed out. Every
 /// failure that makes the learner leave its leader is reported to {@link #fail}.
@@ -117,10 +118,10 @@ public final class LeaderLink {
         suspicion.onPacket();
     }
 
-    public void onLeaderInfo(PeerMessage.@Nullable Failover failover) {
+    public void onLeaderInfo(PeerCapabilities announced) {
         contact.stop();
-        if (failover != null) {
-            suspicion.setLeaderTimeout(failover.timeoutMillis());
+        if (announced.has(Feature.FAILOVER)) {
+            suspicion.setLeaderTimeout(announced.leaderTimeoutMillis());
         }
     }
 

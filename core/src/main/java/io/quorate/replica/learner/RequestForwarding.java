@@ -5,6 +5,8 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.clients.Upstream;
@@ -37,19 +39,19 @@ public final class RequestForwarding implements Upstream {
     /// The origins of the reports that the leader has not confirmed, oldest first.
     private final ArrayDeque<LinkId> unconfirmedReports = new ArrayDeque<>();
 
-    private final PeerMessage.LeaderInfo info;
+    private final PeerCapabilities announced;
     private final boolean hasObserverMaster;
 
     public RequestForwarding(
-            Consumer<PeerMessage.FromLearner> leader, PeerMessage.LeaderInfo info, boolean hasObserverMaster) {
+            Consumer<PeerMessage.FromLearner> leader, PeerCapabilities announced, boolean hasObserverMaster) {
         this.leader = leader;
-        this.info = info;
+        this.announced = announced;
         this.hasObserverMaster = hasObserverMaster;
     }
 
     @Override
     public boolean supportsExtensions() {
-        return info.extensions();
+        return announced.has(Feature.EXTENSIONS);
     }
 
     @Override
@@ -59,12 +61,12 @@ public final class RequestForwarding implements Upstream {
 
     @Override
     public int graceMillis() {
-        return info.failover() == null ? 0 : info.failover().graceMillis();
+        return announced.graceMillis();
     }
 
     @Override
     public boolean logsSessionMoves() {
-        return info.failover() != null && info.failover().logsSessionMoves();
+        return announced.has(Feature.LOGGED_SESSION_MOVES);
     }
 
     @Override

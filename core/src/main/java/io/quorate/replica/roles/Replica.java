@@ -5,6 +5,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
@@ -204,7 +205,7 @@ public final class Replica {
     private void onNotification(Event.NotificationReceived event) {
         ServerId from = event.from();
         ElectionNotification notification = event.notification();
-        recordTxnLimit(from, notification.maxTxnBytes());
+        recordTxnLimit(from, notification.capabilities());
         context.leaderTimeout().onNotification(from, notification);
         // Before the vote is counted, as the sender may know that this server must not vote.
         if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
@@ -226,16 +227,15 @@ public final class Replica {
     }
 
     private void onLearnerInfo(PeerMessage.LearnerInfo info) {
-        recordTxnLimit(info.server(), info.maxTxnBytes());
+        recordTxnLimit(info.server(), info.capabilities());
         if (context.standing().onReport(info.server(), info.report())) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
     }
 
-    /// Records the maximum txn size that a server has reported; 0 if it reported none.
-    private void recordTxnLimit(ServerId server, int maxTxnBytes) {
+    private void recordTxnLimit(ServerId server, PeerCapabilities capabilities) {
         PeerTxnLimits limits = context.peerTxnLimits();
-        if (limits.recordLimit(server, maxTxnBytes, membership.configurations())) {
+        if (limits.recordLimit(server, capabilities.maxTxnBytes(), membership.configurations())) {
             outbox.emit(new Effect.SavePeerTxnLimits(limits.reported()));
         }
     }

@@ -21,6 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Whether this server may vote. It loses that right with its data, and regains it with a leader's history. The
 /// argument is in `docs/decisions/healing.md`.
+///
+/// | the right is | when | see |
+/// | --- | --- | --- |
+/// | lost | its files are damaged or missing at the start, or it was rejoining before | {@link Recovered#rejoin} |
+/// | lost | it is empty but known as a former member, or has missed a recovery | {@link #checkOwnHistory} |
+/// | lost | another server knows a later state of it | {@link #checkOwnMark} |
+/// | lost | it has begun a second history beside an older one | {@link Lineage#mustYieldTo} |
+/// | limited | it has lost it, but has acknowledged nothing since the latest recovery | {@link Right#SUPPORT} |
+/// | regained | it has a leader's history and epoch on disk | {@link #onSynchronized} |
+/// | regained | all voters are looking, and too many have older copies | {@link #voteIfNoBetterHistoryCanCome} |
+///
+/// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
+/// observer. `Eligibility` and `VoteOrder` decide who can be elected.
 public final class Standing {
     public enum Right {
         /// It votes, and may lead.

@@ -6,6 +6,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -47,7 +48,7 @@ public final class Election {
     private final ServerId self;
     private final ElectionOutput output;
     private final ResendBackoff backoff;
-    private final int maxTxnBytes;
+    private final PeerCapabilities capabilities;
     private Configurations configurations;
     private VoteOrder order;
 
@@ -93,7 +94,7 @@ public final class Election {
         this.configurations = configurations;
         this.output = output;
         this.backoff = backoff;
-        this.maxTxnBytes = maxTxnBytes;
+        capabilities = PeerCapabilities.ofServer(maxTxnBytes);
         order = new VoteOrder(configurations);
         thisRound = new ReceivedVotes(configurations);
         eligibility = new Eligibility(self, configurations, thisRound);
@@ -242,7 +243,7 @@ public final class Election {
     /// its vote if it is already looking. ZooKeeper's followers ignore the question.
     public void suspectLeader() {
         ElectionNotification notification = new ElectionNotification(
-                state, currentVote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes, true, report);
+                state, currentVote, FORMAT_WITH_CONFIG, configurations.current().text(), capabilities, true, report);
         configurations.voterIds().stream()
                 .filter(voter -> !voter.equals(self) && !voter.equals(currentVote.leader()))
                 .forEach(voter -> output.send(voter, notification));
@@ -565,7 +566,7 @@ public final class Election {
 
     private ElectionNotification notification(ServerState senderState, Vote vote) {
         return new ElectionNotification(
-                senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes, false, report);
+                senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), capabilities, false, report);
     }
 
     private static Vote withRound(Vote vote, long round) {

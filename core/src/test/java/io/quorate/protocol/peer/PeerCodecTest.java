@@ -44,19 +44,16 @@ class PeerCodecTest {
     void longCountersAreNotMistakenForExtensions() {
         assertThat(PeerCodec.readFromLeader(
                         new JuteReader(hex("00000011 0000000700000000 0000000c 00011000 0000000000000006 ffffffff"))))
-                .isEqualTo(new PeerMessage.LeaderInfo(7, 0x11000, false, true));
+                .isEqualTo(new PeerMessage.LeaderInfo(7, 0x11000, true, PeerCapabilities.NONE));
         assertThat(PeerCodec.readFromLeader(
                         new JuteReader(hex("00000011 0000000700000000 00000004 00011000 ffffffff"))))
-                .isEqualTo(new PeerMessage.LeaderInfo(7, 0x11000, false, false));
+                .isEqualTo(new PeerMessage.LeaderInfo(7, 0x11000));
     }
 
     static List<Arguments> fromLeader() {
         return List.of(
                 Arguments.of(
                         "00000011 0000000100000000 00000004 00010000 ffffffff", new PeerMessage.LeaderInfo(1, 0x10000)),
-                Arguments.of(
-                        "00000011 0000000100000000 0000000c 00010000 51756f7261746531 ffffffff",
-                        new PeerMessage.LeaderInfo(1, 0x10000, true)),
                 Arguments.of(
                         "0000000d 0000000100000004 ffffffff ffffffff", new PeerMessage.Diff(new Zxid(0x100000004L))),
                 Arguments.of(

@@ -3,6 +3,8 @@ package io.quorate.replica.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import org.junit.jupiter.api.Test;
@@ -11,14 +13,15 @@ class LearnerTest {
     private static PeerMessage.LeaderInfo leaderInfo(int protocolVersion) {
         Learner learner = new Learner(new LinkId(1), 0);
         learner.onLearnerInfo(new PeerMessage.LearnerInfo(false, 6, new ServerId(1), protocolVersion, 0));
-        return learner.leaderInfo(7, true, new PeerMessage.Failover(0, false));
+        return learner.leaderInfo(7, PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER));
     }
 
     /// A server that supports 40-bit counters reads a number after the version as the first epoch with such
     /// counters, and saves it to disk.
     @Test
     void extensionsAreNotAnnouncedToLearnersWithLongCounters() {
-        assertThat(leaderInfo(0x10000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, true));
-        assertThat(leaderInfo(0x11000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, false));
+        assertThat(leaderInfo(0x10000))
+                .isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, false, PeerCapabilities.of(Feature.EXTENSIONS)));
+        assertThat(leaderInfo(0x11000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000));
     }
 }

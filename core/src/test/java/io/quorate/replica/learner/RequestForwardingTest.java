@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import java.util.ArrayList;
@@ -19,8 +20,7 @@ final class RequestForwardingTest {
     private static final PeerMessage.Revalidate MOVE = new PeerMessage.Revalidate(SESSION, 4000);
 
     private final List<PeerMessage.FromLearner> toLeader = new ArrayList<>();
-    private final RequestForwarding forwarding =
-            new RequestForwarding(toLeader::add, new PeerMessage.LeaderInfo(1, 0x10000), false);
+    private final RequestForwarding forwarding = new RequestForwarding(toLeader::add, PeerCapabilities.NONE, false);
 
     @Test
     void requestsFromThePreviousObserverAreDroppedAfterAMove() {

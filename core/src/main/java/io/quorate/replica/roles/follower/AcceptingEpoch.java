@@ -26,7 +26,7 @@ final class AcceptingEpoch extends FollowerPhase {
     }
 
     FollowerPhase enter() {
-        link.onLeaderInfo(leaderInfo.failover());
+        link.onLeaderInfo(leaderInfo.capabilities());
         context.standing().onAdmitted();
         long epoch = leaderInfo.newEpoch();
         if (epoch == history.acceptedEpoch()) {

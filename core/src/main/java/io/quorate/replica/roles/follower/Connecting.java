@@ -1,6 +1,7 @@
 package io.quorate.replica.roles.follower;
 
 import io.quorate.model.Sentence;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
@@ -34,8 +35,7 @@ public final class Connecting extends FollowerPhase {
                     context.settings().self(),
                     PeerCodec.PROTOCOL_VERSION,
                     context.membership().config().version(),
-                    context.peerTxnLimits().ownBytes(),
-                    true,
+                    PeerCapabilities.ofServer(context.peerTxnLimits().ownBytes()),
                     context.standing().report()));
         }
         return this;

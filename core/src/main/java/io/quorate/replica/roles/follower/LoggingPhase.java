@@ -24,7 +24,7 @@ abstract sealed class LoggingPhase extends FollowerPhase permits ReceivingHistor
         super(previous);
         leaderInfo = previous.leaderInfo;
         deferredSnapshot = previous.deferredSnapshot;
-        forwarding = new RequestForwarding(link::forward, leaderInfo, !role.knowsLeader());
+        forwarding = new RequestForwarding(link::forward, leaderInfo.capabilities(), !role.knowsLeader());
         observers = new ObserverMaster(context, pipeline, forwarding);
         proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
         committedTxns = new CommittedTxns(context, pipeline, forwarding, observers, this::failAndRequireSnapshot);

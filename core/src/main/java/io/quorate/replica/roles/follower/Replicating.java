@@ -4,6 +4,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -138,7 +139,7 @@ public final class Replicating extends LoggingPhase {
 
     /// @return why the request is refused, or null
     public @Nullable String requestHandOver(ServerId wanted) {
-        if (leaderInfo.failover() == null) {
+        if (!leaderInfo.capabilities().has(Feature.FAILOVER)) {
             return "leader %s runs ZooKeeper or an earlier release, and cannot hand over".formatted(role.master());
         }
         link.send(new PeerMessage.HandOverRequest(wanted));

@@ -86,14 +86,8 @@ final class LearnerHandshakes {
 
     void sendLeaderInfo(Learner learner) {
         learner.setStage(Learner.Stage.EPOCH_PROPOSED);
-        var failover = new PeerMessage.Failover(
-                context.settings().failover().leaderTimeoutMillis(),
-                leadership.broadcast.logsSessionMoves(),
-                leadership.broadcast.graceMillis());
-        learners.send(
-                learner,
-                learner.leaderInfo(
-                        discovery.epoch(), context.settings().writes().extensions(), failover));
+        int timeoutMillis = context.settings().failover().leaderTimeoutMillis();
+        learners.send(learner, learner.leaderInfo(discovery.epoch(), leadership.broadcast.capabilities(timeoutMillis)));
     }
 
     void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {

@@ -6,6 +6,7 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
@@ -126,7 +127,7 @@ final class HoldChecker implements SimulationListener {
         } else if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
             tracked.connections.remove(connection);
         } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info)) {
-            tracked.leaderIsZooKeeper = info.failover() == null;
+            tracked.leaderIsZooKeeper = !info.capabilities().has(Feature.FAILOVER);
         } else if (event instanceof Event.SnapshotReceived && !tracked.connections.isEmpty()) {
             counters.count("hold: snapshot received");
         } else if (event instanceof Event.ClientRequest received) {

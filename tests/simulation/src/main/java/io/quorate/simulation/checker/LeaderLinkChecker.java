@@ -2,6 +2,7 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.simulation.report.InvariantViolation;
@@ -55,7 +56,7 @@ final class LeaderLinkChecker {
     void onSent(PeerMessage.FromLeader message) {
         switch (message) {
             case PeerMessage.LeaderInfo info -> {
-                expect(supportsFailover || info.failover() == null, message);
+                expect(supportsFailover || !info.capabilities().has(Feature.FAILOVER), message);
                 leaderInfoSent = true;
                 epoch = info.newEpoch();
             }
@@ -93,7 +94,7 @@ final class LeaderLinkChecker {
             case PeerMessage.LearnerInfo info -> {
                 expect(learner == null, message);
                 learner = info.server();
-                supportsFailover = info.supportsFailover();
+                supportsFailover = info.capabilities().has(Feature.FAILOVER);
             }
             case PeerMessage.AckEpoch ack -> {
                 expect(leaderInfoSent && !epochAcknowledged, message);

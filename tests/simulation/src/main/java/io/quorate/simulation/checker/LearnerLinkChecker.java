@@ -2,6 +2,7 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -97,7 +98,7 @@ final class LearnerLinkChecker {
                 expect(stage == Stage.CONNECTED, message);
                 stage = Stage.LEADER_INFO_RECEIVED;
                 epoch = info.newEpoch();
-                leaderSupportsFailover = info.failover() != null;
+                leaderSupportsFailover = info.capabilities().has(Feature.FAILOVER);
             }
             case PeerMessage.Diff(Zxid upTo) -> {
                 TxnHistory leaders = proposals.require(upTo, "receives a DIFF to", learner);

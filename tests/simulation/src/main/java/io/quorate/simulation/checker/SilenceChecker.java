@@ -1,6 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
@@ -66,7 +67,7 @@ public final class SilenceChecker implements SimulationListener {
         private final Map<ServerId, PeerSilence> awaited = new HashMap<>();
 
         /// The failover settings in the last LEADERINFO.
-        private PeerMessage.@Nullable Failover announced;
+        private PeerCapabilities announced = PeerCapabilities.NONE;
 
         private boolean handsOver;
 
@@ -118,8 +119,8 @@ public final class SilenceChecker implements SimulationListener {
             }
             following.onPacket();
             if (message instanceof PeerMessage.LeaderInfo info) {
-                announced = info.failover();
-            } else if (message instanceof PeerMessage.UpToDate && announced != null && announced.timeoutMillis() > 0) {
+                announced = info.capabilities();
+            } else if (message instanceof PeerMessage.UpToDate && announced.leaderTimeoutMillis() > 0) {
                 following.expectHeartbeats();
             }
         }

@@ -139,8 +139,9 @@ final class PeerTargets {
                             read.vote(),
                             version,
                             read.config(),
-                            read.maxTxnBytes(),
-                            read.suspectsLeader()),
+                            read.capabilities(),
+                            read.suspectsLeader(),
+                            read.report()),
                     ElectionCodec.read(ElectionCodec.write(read)));
         }
     }

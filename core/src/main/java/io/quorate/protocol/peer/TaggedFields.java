@@ -1,0 +1,155 @@
+package io.quorate.protocol.peer;
+
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// All that Quorate adds to a message of ZooKeeper, as one block at its end. ZooKeeper ignores these bytes.
+///
+/// ```
+/// { int tag, int length, value }..., int length of all fields, long MARKER
+/// ```
+///
+/// A reader skips unknown tags, and the unknown end of a value. Fields with default values are left out, and so is an
+/// empty block. The block is found from the end of the message, so it does not depend on the {@link LegacyTrailers}
+/// before it.
+record TaggedFields(
+        PeerCapabilities capabilities, boolean suspectsLeader, PeerReport report, SnapshotPart snapshotPart) {
+    static final TaggedFields NONE = of(PeerCapabilities.NONE);
+
+    /// `QuorateT` in ASCII.
+    private static final long MARKER = 0x51756f7261746554L;
+
+    private static final int FOOTER_BYTES = Integer.BYTES + Long.BYTES;
+
+    // The tags, and their values. A tag is never used for another field.
+    private static final int FEATURES = 1; // long, with a bit for each
+    private static final int MAX_TXN_BYTES = 2; // int
+    private static final int LEADER_TIMEOUT_MILLIS = 3; // int
+    private static final int GRACE_MILLIS = 4; // int
+    private static final int SUSPECTS_LEADER = 5; // empty
+    private static final int REPORT = 6; // PeerReport
+    private static final int PROGRESS = 7; // boolean outdated, Progress
+    private static final int SNAPSHOT_PART = 8; // SnapshotPart
+    private static final int LAST_TAG = SNAPSHOT_PART;
+
+    static TaggedFields of(PeerCapabilities capabilities) {
+        return of(capabilities, false, PeerReport.NONE);
+    }
+
+    static TaggedFields of(PeerCapabilities capabilities, boolean suspectsLeader, PeerReport report) {
+        return new TaggedFields(capabilities, suspectsLeader, report, SnapshotPart.NONE);
+    }
+
+    static TaggedFields of(SnapshotPart part) {
+        return new TaggedFields(PeerCapabilities.NONE, false, PeerReport.NONE, part);
+    }
+
+    /// Ends a message: first for earlier releases, then with the block.
+    void write(LegacyTrailers legacy, JuteWriter out) {
+        legacy.write(this, out);
+        byte[] fields = encode();
+        if (fields.length > 0) {
+            out.writeBytes(fields);
+            out.writeInt(fields.length);
+            out.writeLong(MARKER);
+        }
+    }
+
+    private byte[] encode() {
+        JuteWriter out = new JuteWriter();
+        long bits = capabilities.features().stream()
+                .mapToLong(feature -> feature.bit)
+                .sum();
+        if (bits != 0) {
+            writeField(FEATURES, value -> value.writeLong(bits), out);
+        }
+        writeUnlessZero(MAX_TXN_BYTES, capabilities.maxTxnBytes(), out);
+        writeUnlessZero(LEADER_TIMEOUT_MILLIS, capabilities.leaderTimeoutMillis(), out);
+        writeUnlessZero(GRACE_MILLIS, capabilities.graceMillis(), out);
+        if (suspectsLeader) {
+            writeField(SUSPECTS_LEADER, value -> {}, out);
+        }
+        if (!report.equals(PeerReport.NONE)) {
+            writeField(REPORT, report::write, out);
+        }
+        Progress progress = report.progress();
+        if (progress != null) {
+            Consumer<JuteWriter> outdated = value -> value.writeBoolean(report.outdated());
+            writeField(PROGRESS, outdated.andThen(progress::write), out);
+        }
+        if (!snapshotPart.isEmpty()) {
+            writeField(SNAPSHOT_PART, snapshotPart::write, out);
+        }
+        return out.toByteArray();
+    }
+
+    private static void writeUnlessZero(int tag, int number, JuteWriter out) {
+        if (number != 0) {
+            writeField(tag, value -> value.writeInt(number), out);
+        }
+    }
+
+    private static void writeField(int tag, Consumer<JuteWriter> value, JuteWriter out) {
+        out.writeInt(tag);
+        int begin = out.beginBuffer();
+        value.accept(out);
+        out.endBuffer(begin);
+    }
+
+    /// Reads the rest of a message: the block or, if there is none, the trailers of an earlier release.
+    ///
+    /// @throws MalformedException if a length or a known value is invalid
+    static TaggedFields read(LegacyTrailers legacy, @Nullable JuteReader in) {
+        if (in == null) {
+            return NONE;
+        }
+        byte[] rest = in.readRest();
+        int end = rest.length - FOOTER_BYTES;
+        if (end < 0 || !new JuteReader(rest, end + Integer.BYTES, Long.BYTES).skipMarker(MARKER)) {
+            return legacy.read(new JuteReader(rest));
+        }
+        int length = JuteReader.intAt(rest, end);
+        if (length < 0 || length > end) {
+            throw new MalformedException("tagged fields of " + length + " bytes; expected 0 to " + end);
+        }
+        Map<Integer, JuteReader> values = new TreeMap<>();
+        JuteReader fields = new JuteReader(rest, end - length, length);
+        while (fields.remaining() > 0) {
+            int tag = fields.readInt();
+            JuteReader value = fields.readSlice();
+            if (value != null && tag > 0 && tag <= LAST_TAG) {
+                values.put(tag, value);
+            }
+        }
+        return decode(values);
+    }
+
+    private static TaggedFields decode(Map<Integer, JuteReader> values) {
+        long bits = valueOr(0L, values.get(FEATURES), JuteReader::readLong);
+        Set<Feature> features = EnumSet.allOf(Feature.class);
+        features.removeIf(feature -> (bits & feature.bit) == 0);
+        PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read);
+        return new TaggedFields(
+                new PeerCapabilities(
+                        features,
+                        valueOr(0, values.get(MAX_TXN_BYTES), JuteReader::readInt),
+                        valueOr(0, values.get(LEADER_TIMEOUT_MILLIS), JuteReader::readInt),
+                        valueOr(0, values.get(GRACE_MILLIS), JuteReader::readInt)),
+                values.containsKey(SUSPECTS_LEADER),
+                valueOr(report, values.get(PROGRESS), in -> report.with(in.readBoolean(), Progress.read(in))),
+                valueOr(SnapshotPart.NONE, values.get(SNAPSHOT_PART), SnapshotPart::read));
+    }
+
+    private static <T> T valueOr(T absent, @Nullable JuteReader value, Function<JuteReader, T> decoder) {
+        return value == null ? absent : decoder.apply(value);
+    }
+}

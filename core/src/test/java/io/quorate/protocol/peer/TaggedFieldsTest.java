@@ -1,0 +1,168 @@
+package io.quorate.protocol.peer;
+
+import static io.quorate.protocol.Bytes.hex;
+import static io.quorate.protocol.Bytes.written;
+import static io.quorate.protocol.peer.LegacyTrailers.LEADER_INFO;
+import static io.quorate.protocol.peer.LegacyTrailers.LEARNER_INFO;
+import static io.quorate.protocol.peer.LegacyTrailers.NOTIFICATION;
+import static io.quorate.protocol.peer.LegacyTrailers.SNAPSHOT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.ZooKeeperJute;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.zookeeper.server.quorum.LearnerInfo;
+import org.apache.zookeeper.server.quorum.QuorumPacket;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The bytes that Quorate appends to ZooKeeper's messages. Servers of different releases exchange them.
+final class TaggedFieldsTest {
+    private static final String EXTENSIONS = "51756f7261746531";
+    private static final String TXN_LIMIT = "51756f7261746532 00100000";
+    private static final String FLAG = "51756f7261746533";
+    private static final String MARKER = "51756f7261746554";
+    private static final String REPORT_BYTES =
+            "01 0000000000000001 0000000000000002 0000000000000003 0000000000000004 00000001 0000000000000005";
+    private static final String PART_BYTES = "0000000100000002 0000000000000003 00000004";
+
+    private static final PeerReport REPORT = new PeerReport(true, 1, 2, 3, 4, List.of(new ServerId(5)));
+    private static final Progress PROGRESS = new Progress(
+            Map.of(new ServerId(5), new Progress.Mark(Zxid.of(6, 7), 8)),
+            List.of(new Progress.EpochStart(6, Zxid.of(4, 9), 10)));
+    private static final SnapshotPart PART = new SnapshotPart(Zxid.of(1, 2), 3, 4);
+    private static final PeerCapabilities SERVER = PeerCapabilities.ofServer(1 << 20);
+    private static final PeerCapabilities LIMIT_ONLY = SERVER.with(Feature.FAILOVER, false);
+    private static final PeerCapabilities LEADER =
+            new PeerCapabilities(Set.of(Feature.FAILOVER, Feature.LOGGED_SESSION_MOVES), 0, 800, 0);
+
+    private static TaggedFields read(LegacyTrailers message, String bytes) {
+        return TaggedFields.read(message, new JuteReader(hex(bytes)));
+    }
+
+    private static String block(String fields) {
+        return fields + "%08x".formatted(hex(fields).length) + MARKER;
+    }
+
+    static List<Arguments> ofEarlierReleases() {
+        String all = TXN_LIMIT + FLAG + "51756f7261746534" + REPORT_BYTES;
+        return List.of(
+                Arguments.of(NOTIFICATION, TXN_LIMIT, TaggedFields.of(LIMIT_ONLY)),
+                Arguments.of(NOTIFICATION, FLAG, TaggedFields.of(PeerCapabilities.NONE, true, PeerReport.NONE)),
+                Arguments.of(NOTIFICATION, all, TaggedFields.of(LIMIT_ONLY, true, REPORT)),
+                Arguments.of(LEARNER_INFO, TXN_LIMIT, TaggedFields.of(LIMIT_ONLY)),
+                Arguments.of(LEARNER_INFO, FLAG, TaggedFields.of(PeerCapabilities.of(Feature.FAILOVER))),
+                Arguments.of(LEARNER_INFO, all, TaggedFields.of(SERVER, false, REPORT)),
+                Arguments.of(LEADER_INFO, EXTENSIONS, TaggedFields.of(PeerCapabilities.of(Feature.EXTENSIONS))),
+                Arguments.of(LEADER_INFO, "0000000000000000" + FLAG + "00000320 01", TaggedFields.of(LEADER)),
+                Arguments.of(
+                        LEADER_INFO,
+                        EXTENSIONS + FLAG + "00000000 00",
+                        TaggedFields.of(PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER))),
+                Arguments.of(SNAPSHOT, FLAG + PART_BYTES, TaggedFields.of(PART)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofEarlierReleases")
+    void earlierReleasesAreReadAndFindTheirTrailers(LegacyTrailers message, String trailers, TaggedFields fields) {
+        byte[] sent = written(out -> fields.write(message, out));
+
+        assertThat(read(message, trailers)).isEqualTo(fields);
+        assertThat(read(message, trailers + "0000000000000007")).isEqualTo(fields);
+        assertThat(sent).startsWith(hex(trailers));
+        assertThat(message.read(new JuteReader(sent))).isEqualTo(fields);
+        assertThat(read(message, hex(sent))).isEqualTo(fields);
+    }
+
+    @Test
+    void theBlockKeepsItsBytesAndNeedsNoTrailers() {
+        var capabilities = new PeerCapabilities(Set.of(Feature.values()), 1 << 20, 800, 1000);
+        var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE), PART);
+        String block = block("00000001 00000008 0000000000000007"
+                + "00000002 00000004 00100000"
+                + "00000003 00000004 00000320"
+                + "00000004 00000004 000003e8"
+                + "00000005 00000000"
+                + "00000006 0000002d" + REPORT_BYTES
+                + "00000007 00000009 01 00000000 00000000"
+                + "00000008 00000014" + PART_BYTES);
+
+        assertThat(written(out -> fields.write(NOTIFICATION, out))).endsWith(hex(block));
+        assertThat(read(NOTIFICATION, block)).isEqualTo(fields);
+    }
+
+    @Test
+    void unknownTagsFeaturesAndEndsOfValuesAreSkipped() {
+        String fields = "00000063 00000003 010203  00000002 00000005 00100000 ff  00000001 00000008 8000000000000002";
+
+        assertThat(read(LEARNER_INFO, block(fields))).isEqualTo(TaggedFields.of(SERVER));
+    }
+
+    @Test
+    void negativeTimeoutMeansNoHeartbeats() {
+        assertThat(read(LEADER_INFO, block("00000003 00000004 ffffffff"))).isEqualTo(TaggedFields.NONE);
+    }
+
+    static List<String> malformed() {
+        return List.of(
+                "00000001" + MARKER,
+                "ffffffff" + MARKER,
+                block("00000002 00000005 00100000"),
+                block("00000002 00000002 0010  00000005 00000000"),
+                block("00000007 00000008 01 00000000 000000"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("malformed")
+    void wrongLengthsAreMalformed(String bytes) {
+        assertThatThrownBy(() -> read(NOTIFICATION, bytes)).isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void notificationsCarryTheirFields() {
+        var vote = new Vote(new ServerId(3), Zxid.of(2, 5), 1, 2);
+        var plain = new ElectionNotification(ServerState.FOLLOWING, vote, 2, "version=0");
+        var full = new ElectionNotification(
+                ServerState.FOLLOWING, vote, 2, "version=0", SERVER, true, REPORT.with(true, PROGRESS));
+
+        assertThat(ElectionCodec.write(full)).startsWith(hex(hex(ElectionCodec.write(plain)) + TXN_LIMIT + FLAG));
+        assertThat(ElectionCodec.read(ElectionCodec.write(full))).isEqualTo(full);
+    }
+
+    @Test
+    void packetsCarryTheirFieldsAfterThoseOfZooKeeper() {
+        var learner = new PeerMessage.LearnerInfo(false, 0, new ServerId(1), 0x10000, 0, SERVER, REPORT);
+
+        assertThat(ZooKeeperJute.read(Arrays.copyOf(dataOf(learner), 20), new LearnerInfo()))
+                .isEqualTo(new LearnerInfo(1, 0x10000, 0));
+        assertThat(dataOf(learner)).startsWith(hex("0000000000000001 00010000 0000000000000000" + TXN_LIMIT + FLAG));
+        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER)))
+                .startsWith(hex("00010000 0000000000000000" + FLAG));
+        assertThat(dataOf(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(3), PART)))
+                .startsWith(hex("00000003" + FLAG + PART_BYTES));
+        assertThat(dataOf(new PeerMessage.Snap(Zxid.ZERO, PART))).startsWith(hex(FLAG + PART_BYTES));
+    }
+
+    /// The packet's data as ZooKeeper reads it. Also checks that Quorate reads the same message.
+    private static byte[] dataOf(PeerMessage message) {
+        byte[] packet = written(out -> PeerCodec.write(message, out));
+        JuteReader in = new JuteReader(packet);
+        assertThat(
+                        message instanceof PeerMessage.FromLeader
+                                ? PeerCodec.readFromLeader(in)
+                                : PeerCodec.readFromLearner(in))
+                .isEqualTo(message);
+        return ZooKeeperJute.read(packet, new QuorumPacket()).getData();
+    }
+}

@@ -12,7 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Enforces the dependencies between the server's packages: only `runtime` may use storage, transport and admin.
+/// Enforces the dependencies between the server's packages: only `runtime` may use storage and admin.
 final class ServerArchitectureTest {
     private static final JavaClasses SERVER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -28,7 +28,7 @@ final class ServerArchitectureTest {
         assertDependsOnlyOn("metrics");
         assertDependsOnlyOn("storage", "model", "protocol");
         assertDependsOnlyOn("transport", "model", "protocol", "replica", "metrics", "sasl");
-        assertDependsOnlyOn("admin", "model", "protocol", "replica", "metrics");
+        assertDependsOnlyOn("admin", "model", "protocol", "tree", "operation", "replica", "metrics", "transport");
     }
 
     @Test

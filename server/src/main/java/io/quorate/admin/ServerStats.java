@@ -1,17 +1,20 @@
 package io.quorate.admin;
 
 import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
-import io.quorate.model.ServerId;
+import io.quorate.metrics.Sizes;
 import io.quorate.model.SessionId;
 import io.quorate.model.SubtreeGrowth;
 import io.quorate.model.Zxid;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
+import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.quorum.LearnerConnection;
+import io.quorate.tree.Quota;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessionsAndWatches},
 /// {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
+///
+/// The defaults describe a server without disk, metrics and JMX, such as that of the test kit.
 public interface ServerStats {
     /// Such as `3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC`.
     String version();
@@ -41,49 +46,70 @@ public interface ServerStats {
     Configured configured();
 
     /// Returns the settings that a reload has changed, except those that {@link #configured} reports.
-    SortedMap<String, String> changedSettings();
+    default SortedMap<String, String> changedSettings() {
+        return Collections.emptySortedMap();
+    }
 
     /// Returns the configuration file as it was at start-up, without secrets; empty if there was no file.
-    String initialConfiguration();
+    default String initialConfiguration() {
+        return "";
+    }
 
     /// Returns the members of the current configuration; empty for a standalone server.
-    List<Peer> peers();
+    default List<Peer> peers() {
+        return List.of();
+    }
 
     /// Returns all quotas that can be parsed.
-    List<Quota> quotas();
+    default List<Quota> quotas() {
+        return List.of();
+    }
 
     /// Returns the newest complete snapshot; null if there is none.
-    @Nullable
-    LastSnapshot lastSnapshot();
+    default @Nullable LastSnapshot lastSnapshot() {
+        return null;
+    }
 
     /// Returns the counters and histograms of this server.
     Measurements measurements();
 
     /// Returns the read statistics of this server's clients, by path.
-    MergedPathStats reads();
+    default MergedPathStats reads() {
+        return new MergedPathStats(List.of());
+    }
 
     /// Returns the write statistics of the whole ensemble, by path.
-    MergedPathStats writes();
+    default MergedPathStats writes() {
+        return new MergedPathStats(List.of(measurements().writes()));
+    }
 
     long uptimeMillis();
 
     /// Returns the time since this server became the leader; 0 if it is not the leader.
     long leaderUptimeMillis();
 
-    Sizes proposalSizes();
+    default Sizes proposalSizes() {
+        return Sizes.NONE;
+    }
 
     /// Whether the replica thread answers a query within a few seconds.
-    boolean isResponsive();
+    default boolean isResponsive() {
+        return true;
+    }
 
     /// Whether the shutdown has begun.
     default boolean isStopping() {
         return false;
     }
 
-    long snapshotBytes();
+    default long snapshotBytes() {
+        return 0;
+    }
 
     /// Returns the free space of the log's file system.
-    long freeLogBytes();
+    default long freeLogBytes() {
+        return 0;
+    }
 
     /// Never waits for the disk.
     default DiskCondition diskCondition() {
@@ -110,34 +136,40 @@ public interface ServerStats {
         return -1;
     }
 
-    long logBytes();
+    default long logBytes() {
+        return 0;
+    }
 
     /// ZooKeeper's trace mask. Tools can read and set it, but it has no effect here.
     AtomicLong traceMask();
 
     /// Resets the server-wide counters and latencies.
-    void resetTotals();
+    default void resetTotals() {}
 
     /// Resets the counters and latencies of each connection.
-    void resetConnections();
+    default void resetConnections() {}
 
     /// Closes the session of a client that is connected to this server.
-    void terminateSession(SessionId session);
+    default void terminateSession(SessionId session) {}
 
     /// Closes the connection from `remote`. The client can resume its session on another connection.
-    void terminateConnection(InetSocketAddress remote);
+    default void terminateConnection(InetSocketAddress remote) {}
 
     /// Resets the counters and latencies of the connection from `remote`.
-    void resetConnection(InetSocketAddress remote);
+    default void resetConnection(InetSocketAddress remote) {}
 
     /// Returns the synchronized observers that are connected to this server.
-    List<Observer> observers();
+    default List<LearnerConnection> observers() {
+        return List.of();
+    }
 
     /// Returns the latencies of this server's current and former learners.
-    LearnerTimes learnerTimes();
+    default LearnerTimes learnerTimes() {
+        return new LearnerTimes();
+    }
 
     /// Resets the traffic counters of the observers.
-    void resetObservers();
+    default void resetObservers() {}
 
     /// The settings `conf` shows.
     ///
@@ -162,12 +194,6 @@ public interface ServerStats {
     /// @param takenSeconds in Unix time
     record LastSnapshot(Zxid zxid, long takenSeconds) {}
 
-    /// The limits and the usage of a subtree.
-    ///
-    /// @param prefix the path of the subtree's root
-    /// @param countLimit the maximum number of znodes; -1 for no limit, likewise `bytesLimit`
-    record Quota(String prefix, long countLimit, long bytesLimit, long count, long bytes) {}
-
     /// One server of the ensemble.
     ///
     /// @param host its first host name or address
@@ -183,33 +209,6 @@ public interface ServerStats {
             String secureClientAddress,
             boolean votes) {}
 
-    /// An observer that is connected to this server.
-    ///
-    /// @param establishedMillis when it connected, in Unix time
-    /// @param queued the number of chunks that wait to be sent to it
-    /// @param received packets, likewise `sent`
-    /// @param requests how many of the received packets were forwarded client requests
-    /// @param lastZxid the last zxid that was sent to it; -1 if there was none
-    record Observer(
-            ServerId server,
-            SocketAddress remote,
-            long establishedMillis,
-            int queued,
-            long queuedBytes,
-            long received,
-            long sent,
-            long requests,
-            long lastZxid) {}
-
     /// The settings that only a member of an ensemble has.
     record Membership(int initLimitTicks, int syncLimitTicks, int electionPort, int quorumPort) {}
-
-    /// Sizes in bytes; -1 before the first value.
-    record Sizes(long last, long min, long max) {
-        public static final Sizes NONE = new Sizes(-1, -1, -1);
-
-        public Sizes and(long size) {
-            return last < 0 ? new Sizes(size, size, size) : new Sizes(size, Math.min(min, size), Math.max(max, size));
-        }
-    }
 }

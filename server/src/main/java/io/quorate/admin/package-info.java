@@ -1,5 +1,4 @@
-/// The admin interfaces of a running server: four-letter words, ZooKeeper's HTTP commands, health checks,
-/// metrics and JMX.
+/// What a running server reports: four-letter words, conditions, metrics and JMX.
 ///
 /// The data comes from the replica's {@link io.quorate.replica.Status} and from {@link io.quorate.admin.ServerStats}.
 /// The output has exactly ZooKeeper's layout, because tools parse it; that includes the spelling `Zookeeper`. Replies

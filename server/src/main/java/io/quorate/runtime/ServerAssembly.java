@@ -1,6 +1,7 @@
 package io.quorate.runtime;
 
 import io.quorate.admin.RecentEvents;
+import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.replica.Audit;
@@ -11,7 +12,6 @@ import io.quorate.runtime.audit.AuditLog;
 import io.quorate.runtime.audit.LoginLog;
 import io.quorate.runtime.clients.ClientPorts;
 import io.quorate.runtime.clients.SaslExchanges;
-import io.quorate.runtime.conditions.ConditionMonitor;
 import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -35,11 +35,10 @@ import io.quorate.runtime.loop.EventInbox;
 import io.quorate.runtime.loop.ReplicaLoop;
 import io.quorate.runtime.loop.ReplicaMetrics;
 import io.quorate.runtime.membership.MemberLifecycle;
-import io.quorate.runtime.monitoring.CertificatesInUse;
+import io.quorate.runtime.monitoring.ConditionMonitor;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.Monitors;
 import io.quorate.runtime.monitoring.ReplicaLogger;
-import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.sasl.Login;
@@ -141,7 +140,7 @@ final class ServerAssembly {
                 new ReplicaLoop(replica, loops.replicaLoop(), inbox, effects, stats, replicaMetrics, fatalErrors);
         stats.attach(loop);
         if (peers != null) {
-            stats.attach(new ObserverLinks(peers.quorum()));
+            stats.attach(peers.quorum());
             stats.certificates().watch(CertificatesInUse.Port.QUORUM, peers.encryption());
         }
         startDisk(snapshots, storage);

@@ -7,6 +7,7 @@ import io.quorate.metrics.MergedPathStats;
 import io.quorate.metrics.Metric;
 import io.quorate.metrics.PathStats;
 import io.quorate.metrics.SharedHistogram;
+import io.quorate.metrics.Sizes;
 import io.quorate.metrics.Total;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
@@ -19,7 +20,11 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
+import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.quorum.LearnerConnection;
 import io.quorate.tree.PastDigests;
+import io.quorate.tree.Quota;
+import io.quorate.tree.QuotaText;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -27,10 +32,8 @@ import io.quorate.zab.quorum.MalformedConfigException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -104,6 +107,10 @@ public record FixedServerStats(
             Map.of(OpCode.GET_DATA, distribution(0, 3000), OpCode.SET_DATA, distribution(4000)),
             new Sizes(20, 16, 300),
             Map.of("connection_rejected", new Total(3), "op_count_total", new Total(9)));
+
+    private static QuotaText amounts(long count, long bytes) {
+        return new QuotaText(new TreeMap<>(Map.of("count", count, "bytes", bytes)));
+    }
 
     private static Distribution distribution(long... micros) {
         SharedHistogram tally = new SharedHistogram();
@@ -188,16 +195,6 @@ public record FixedServerStats(
     }
 
     @Override
-    public SortedMap<String, String> changedSettings() {
-        return Collections.emptySortedMap();
-    }
-
-    @Override
-    public String initialConfiguration() {
-        return "tickTime=2000";
-    }
-
-    @Override
     public List<Peer> peers() {
         return status.standalone()
                 ? List.of()
@@ -207,17 +204,17 @@ public record FixedServerStats(
     }
 
     @Override
-    public List<Observer> observers() {
-        return List.of(new Observer(
+    public List<LearnerConnection> observers() {
+        return List.of(new LearnerConnection(
                 new ServerId(3),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 50_003),
                 1_700_000_000_000L,
-                1,
-                70,
                 8,
                 9,
                 2,
-                0x10000002aL));
+                0x10000002aL,
+                1,
+                70));
     }
 
     @Override
@@ -229,12 +226,11 @@ public record FixedServerStats(
     }
 
     @Override
-    public void resetObservers() {}
-
-    @Override
     public List<Quota> quotas() {
         return List.of(
-                new Quota("/app/a", 5, 100, 3, 70), new Quota("/app/b", 4, 9, 1, 2), new Quota("/free", -1, -1, 1, 0));
+                new Quota("/app/a", amounts(5, 100), amounts(3, 70)),
+                new Quota("/app/b", amounts(4, 9), amounts(1, 2)),
+                new Quota("/free", amounts(-1, -1), amounts(1, 0)));
     }
 
     @Override
@@ -275,11 +271,6 @@ public record FixedServerStats(
     }
 
     @Override
-    public boolean isResponsive() {
-        return true;
-    }
-
-    @Override
     public long uptimeMillis() {
         return 1;
     }
@@ -308,19 +299,4 @@ public record FixedServerStats(
     public long freeLogBytes() {
         return 5L << 30;
     }
-
-    @Override
-    public void resetTotals() {}
-
-    @Override
-    public void resetConnections() {}
-
-    @Override
-    public void terminateSession(SessionId session) {}
-
-    @Override
-    public void terminateConnection(InetSocketAddress remote) {}
-
-    @Override
-    public void resetConnection(InetSocketAddress remote) {}
 }

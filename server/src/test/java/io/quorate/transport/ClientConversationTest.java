@@ -19,8 +19,7 @@ import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.ConnectionThrottle;
 import io.quorate.transport.clients.TransportSettings;
-import io.quorate.transport.clients.statistics.CloseReason;
-import io.quorate.transport.clients.statistics.ConnectionTable;
+import io.quorate.transport.clients.statistics.Connections;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -142,7 +141,7 @@ final class ClientConversationTest extends ClientPortFixture {
         try (RawClient third = new RawClient(port)) {
             assertThat(third.isClosedSilently()).isTrue();
         }
-        assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_FROM_ADDRESS, 1L);
+        assertThat(counter("connections_closed_too_many_from_address")).isOne();
         first.disconnect();
         mailbox.next(Event.ClientDisconnected.class);
         try (RawClient fourth = new RawClient(port)) {
@@ -223,7 +222,7 @@ final class ClientConversationTest extends ClientPortFixture {
             }
             mailbox.next(Event.ClientDisconnected.class);
         }
-        assertThat(listener.table().closed()).containsEntry(CloseReason.SLOW_READER, 1L);
+        assertThat(counter("connections_closed_slow_reader")).isOne();
     }
 
     // ---- throttling
@@ -274,7 +273,7 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(new Request.Throttled(OpCode.EXISTS));
         send(two, pong(2));
         assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(PING);
-        assertThat(listener.table().limits().refusedRequests()).isEqualTo(1);
+        assertThat(counter("throttled_ops")).isEqualTo(1);
     }
 
     @Test
@@ -328,7 +327,7 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
         second.send(RawClient.request(3, new Request.SetData("/a", new byte[2000], -1)));
         assertThat(second.isClosedSilently()).isTrue();
-        assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_LARGE_REQUESTS, 1L);
+        assertThat(counter("connections_closed_too_large_requests")).isOne();
         mailbox.nextOf(Event.ClientDisconnected.class);
         send(one, pong(1));
         first.readFrame();
@@ -347,8 +346,8 @@ final class ClientConversationTest extends ClientPortFixture {
         second.send(RawClient.handshake());
         assertThat(second.isClosedSilently()).isTrue();
         assertThat(mailbox.nextIfAny()).isNull();
-        assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_HANDSHAKES, 1L);
-        assertThat(listener.table().limits().handshakes()).isEqualTo(2);
+        assertThat(counter("connections_closed_too_many_handshakes")).isOne();
+        assertThat(counter("connection_request_count")).isEqualTo(2);
     }
 
     @Test
@@ -369,7 +368,7 @@ final class ClientConversationTest extends ClientPortFixture {
             send(three, pong(7));
             assertThat(ClientCodec.readReply(reader.readFrame()).xid()).isEqualTo(7);
         }
-        assertThat(listener.table().closed()).containsKey(CloseReason.SLOW_READER);
+        assertThat(counter("connections_closed_slow_reader")).isPositive();
     }
 
     @Test
@@ -402,36 +401,31 @@ final class ClientConversationTest extends ClientPortFixture {
         send(connection, pong(11));
         client.readFrame();
 
-        ConnectionTable table = listener.table();
-        ConnectionTable.Row row = table.rows().getFirst();
-        assertThat(row.connection()).isEqualTo(connection);
+        Connections table = listener.table();
+        Connections.Row row = table.rows().getFirst();
+        assertThat(table.rows()).hasSize(1);
         assertThat(row.session()).isEqualTo(new SessionId(0x100));
         assertThat(row.timeoutMillis()).isEqualTo(30_000);
         assertThat(row.received()).isEqualTo(3);
         assertThat(row.sent()).isEqualTo(2);
         assertThat(row.outstanding()).isEqualTo(1);
-        assertThat(row.last().op()).isEqualTo(OpCode.EXISTS);
-        assertThat(row.last().xid()).isEqualTo(12);
-        assertThat(row.last().zxid()).isEqualTo(new Zxid(1));
-        assertThat(row.latency().count()).isEqualTo(2);
-        assertThat(table.totals())
-                .extracting(
-                        ConnectionTable.Totals::received,
-                        ConnectionTable.Totals::sent,
-                        ConnectionTable.Totals::outstanding,
-                        ConnectionTable.Totals::connections)
-                .containsExactly(3L, 2L, 1, 1);
+        assertThat(row.lastOp()).isEqualTo(OpCode.EXISTS);
+        assertThat(row.lastXid()).isEqualTo(12);
+        assertThat(row.lastZxid()).isEqualTo(new Zxid(1));
+        assertThat(row.latency().averageMillis()).isPositive();
+        assertThat(table)
+                .extracting(Connections::received, Connections::sent, Connections::outstanding)
+                .containsExactly(3L, 2L, 1);
 
         listener.resetTotals();
         listener.resetConnections();
-        assertThat(listener.table().totals().received()).isZero();
+        assertThat(listener.table().received()).isZero();
         assertThat(listener.table().rows().getFirst().received()).isZero();
         assertThat(listener.table().rows().getFirst().outstanding()).isEqualTo(1);
     }
 
     private void awaitWaits(int count) {
-        Eventually.holds(
-                "requests have to wait", () -> listener.table().limits().waits() >= count);
+        Eventually.holds("requests have to wait", () -> counter("request_throttle_wait_count") >= count);
     }
 
     private static ServerMessage data(int xid, byte[] data) {

@@ -10,7 +10,6 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.TransportSettings;
-import io.quorate.transport.clients.statistics.CloseReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -91,7 +90,7 @@ final class ClientFramingTest extends ClientPortFixture {
             client.send(RawClient.length(length));
             assertThat(client.isClosedSilently()).isTrue();
         }
-        assertThat(listener.table().closed()).containsEntry(CloseReason.FRAME_LENGTH, 1L);
+        assertThat(counter("connections_closed_frame_length")).isOne();
         assertThat(mailbox.nextIfAny()).isNull();
     }
 
@@ -130,7 +129,7 @@ final class ClientFramingTest extends ClientPortFixture {
             client.send(RawClient.framed(new byte[7]));
             assertThat(client.isClosedSilently()).isTrue();
         }
-        assertThat(listener.table().closed()).containsEntry(CloseReason.BAD_HANDSHAKE, 1L);
+        assertThat(counter("connections_closed_bad_handshake")).isOne();
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();
     }

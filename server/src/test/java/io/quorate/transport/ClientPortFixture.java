@@ -1,6 +1,7 @@
 package io.quorate.transport;
 
 import io.quorate.Loopback;
+import io.quorate.metrics.Total;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -17,6 +18,7 @@ import io.quorate.transport.clients.TransportSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 
 /// A client port for which the test plays the replica, and the clients that are connected to it.
@@ -75,5 +77,9 @@ public abstract class ClientPortFixture {
 
     protected static ServerMessage pong(int xid) {
         return new ServerMessage.Reply(xid, new Zxid(1), ErrorCode.OK, new Response.Empty());
+    }
+
+    protected long counter(String name) {
+        return ((Total) Objects.requireNonNull(listener.table().counters().get(name))).value();
     }
 }

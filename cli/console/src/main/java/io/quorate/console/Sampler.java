@@ -1,7 +1,7 @@
 package io.quorate.console;
 
-import io.quorate.admin.DiskCondition;
-import io.quorate.admin.DiskSpace;
+import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.admin.conditions.DiskSpace;
 import io.quorate.metrics.Distribution;
 import io.quorate.model.OpCode;
 import io.quorate.replica.MemoryUse;

@@ -1,7 +1,7 @@
 package io.quorate.console;
 
-import io.quorate.admin.DiskSpace;
 import io.quorate.admin.Fields;
+import io.quorate.admin.conditions.DiskSpace;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebRequest;
 import java.util.List;

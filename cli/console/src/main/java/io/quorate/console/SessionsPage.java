@@ -1,10 +1,10 @@
 package io.quorate.console;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
 import io.quorate.model.SessionId;
 import io.quorate.replica.SessionsAndWatches;
+import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.web.WebRequest;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -42,8 +42,7 @@ final class WordsTest {
 
     @Test
     void everySentenceOfAConditionHasAChineseOne() {
-        String checks = read(ADMIN.resolve("io/quorate/runtime/conditions"), ".java")
-                + read(ADMIN.resolve("io/quorate/admin/conditions"), ".java");
+        String checks = read(ADMIN.resolve("io/quorate/admin/conditions"), ".java");
         Set<String> sentences = found(SENTENCE, checks);
         assertThat(sentences).isNotEmpty();
         assertThat(words(read(PAGES.resolve("words/conditions.js")))).containsExactlyInAnyOrderElementsOf(sentences);

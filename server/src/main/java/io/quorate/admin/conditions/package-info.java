@@ -2,6 +2,9 @@
 ///
 /// A server evaluates them in one place, a {@link io.quorate.admin.conditions.ConditionTracker}. `/health`, the
 /// metrics, the word `cond`, and through it the commands and the console, only show that list.
+///
+/// Each check has its thresholds and sentences. The console translates each `Sentence.of` here, so
+/// its text is one literal, with `%s` for every value.
 @NullMarked
 package io.quorate.admin.conditions;
 

@@ -1,10 +1,10 @@
 package io.quorate.admin.jmx;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.words.ConnectionLine;
 import io.quorate.model.SessionId;
+import io.quorate.transport.clients.statistics.Connections;
 import java.net.Inet6Address;
 import java.util.HashMap;
 import java.util.Map;

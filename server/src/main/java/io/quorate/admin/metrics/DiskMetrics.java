@@ -1,7 +1,7 @@
 package io.quorate.admin.metrics;
 
-import io.quorate.admin.DiskCondition;
-import io.quorate.admin.DiskSpace;
+import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.admin.conditions.DiskSpace;
 import io.quorate.metrics.Total;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,7 +1,6 @@
 package io.quorate.admin.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.quorate.admin.Connections;
 import io.quorate.admin.Mode;
 import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
@@ -13,6 +12,7 @@ import io.quorate.metrics.Total;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
+import io.quorate.transport.clients.statistics.Connections;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quorate.admin.metrics;
 
-import io.quorate.admin.ServerStats;
+import io.quorate.tree.Quota;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,17 +13,21 @@ final class QuotaMetrics {
 
     private QuotaMetrics() {}
 
-    static void emit(List<ServerStats.Quota> quotas, BiConsumer<String, Object> sink) {
-        sink.accept("quota_count_limit_per_namespace", sums(quotas, ServerStats.Quota::countLimit));
-        sink.accept("quota_bytes_limit_per_namespace", sums(quotas, ServerStats.Quota::bytesLimit));
-        sink.accept("quota_count_usage_per_namespace", sums(quotas, ServerStats.Quota::count));
-        sink.accept("quota_bytes_usage_per_namespace", sums(quotas, ServerStats.Quota::bytes));
+    static void emit(List<Quota> quotas, BiConsumer<String, Object> sink) {
+        sink.accept("quota_count_limit_per_namespace", sums(quotas, Quota::countLimit));
+        sink.accept("quota_bytes_limit_per_namespace", sums(quotas, Quota::bytesLimit));
+        sink.accept(
+                "quota_count_usage_per_namespace",
+                sums(quotas, quota -> quota.usage().count()));
+        sink.accept(
+                "quota_bytes_usage_per_namespace",
+                sums(quotas, quota -> quota.usage().bytes()));
     }
 
     /// A namespace without any limit has -1.
-    private static NumberSet sums(List<ServerStats.Quota> quotas, ToLongFunction<ServerStats.Quota> number) {
+    private static NumberSet sums(List<Quota> quotas, ToLongFunction<Quota> number) {
         SortedMap<String, Long> sums = new TreeMap<>();
-        for (ServerStats.Quota quota : quotas) {
+        for (Quota quota : quotas) {
             String namespace = quota.prefix().split("/", 3)[1];
             sums.merge(namespace, number.applyAsLong(quota), (one, other) -> {
                 boolean bothCount = one > NO_LIMIT && other > NO_LIMIT;

@@ -1,10 +1,10 @@
 package io.quorate.admin.words;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.Numbers;
 import io.quorate.model.HostPort;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
+import io.quorate.transport.clients.statistics.Connections;
 import org.jspecify.annotations.Nullable;
 
 /// Formats a connection for `stat` (brief) and `cons` (full).

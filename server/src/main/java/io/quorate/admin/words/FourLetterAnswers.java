@@ -1,6 +1,5 @@
 package io.quorate.admin.words;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
@@ -11,10 +10,13 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.admin.metrics.Monitor;
+import io.quorate.metrics.Sizes;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
+import io.quorate.transport.clients.FourLetterWords;
+import io.quorate.transport.clients.statistics.Connections;
 import java.util.Collection;
 import java.util.Set;
 import java.util.function.Function;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// Only whitelisted words are executed; `srvr` and `cond` are always allowed. While the server is not serving clients,
 /// most
 /// words get ZooKeeper's "not currently serving requests" line.
-public final class FourLetterAnswers {
+public final class FourLetterAnswers implements FourLetterWords {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
 
     private static final String READ_ONLY = "READ-ONLY mode; serving only read-only clients\n";
@@ -52,13 +54,13 @@ public final class FourLetterAnswers {
             "srvr",
             "stat",
             SET_TRACE_MASK,
-            "telnet close",
+            TELNET_CLOSE,
             "wchc",
             "wchp",
             "wchs");
 
     private static final Set<String> ANSWERED_ALWAYS =
-            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", "telnet close");
+            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", TELNET_CLOSE);
 
     private volatile Set<String> allowed;
     private final ServerStats stats;
@@ -74,6 +76,7 @@ public final class FourLetterAnswers {
         allowed = Set.copyOf(words);
     }
 
+    @Override
     public boolean allows(String word) {
         return word.equals("srvr") || word.equals(ConditionJson.WORD) || isListed(word);
     }
@@ -82,9 +85,7 @@ public final class FourLetterAnswers {
         return allowed.contains("*") || allowed.contains(word);
     }
 
-    /// Returns the text to send before the connection is closed; null for an unknown word.
-    ///
-    /// @param command the word; `stmk` is followed by a space and the mask
+    @Override
     public @Nullable String answer(String command, Connections connections) {
         String word = command.startsWith(SET_TRACE_MASK + " ") ? SET_TRACE_MASK : command;
         if (!KNOWN.contains(word)) {
@@ -106,7 +107,7 @@ public final class FourLetterAnswers {
                 stats.traceMask().set(mask);
                 yield Long.toString(mask);
             }
-            case "telnet close" -> "";
+            case TELNET_CLOSE -> "";
             case "srvr" -> version() + server(connections);
             case "stat" ->
                 version() + "Clients:\n" + lines(connections.rows(), ConnectionLine::brief) + "\n"
@@ -161,7 +162,7 @@ public final class FourLetterAnswers {
         text.append("Mode: ").append(Mode.of(status)).append('\n');
         text.append("Node count: ").append(status.counts().znodes()).append('\n');
         if (status.state() == ServerState.LEADING && !status.standalone()) {
-            ServerStats.Sizes sizes = stats.proposalSizes();
+            Sizes sizes = stats.proposalSizes();
             text.append("Proposal sizes last/min/max: ").append(sizes.last());
             text.append('/').append(sizes.min()).append('/').append(sizes.max()).append('\n');
         }

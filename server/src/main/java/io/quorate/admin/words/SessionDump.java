@@ -1,9 +1,9 @@
 package io.quorate.admin.words;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.Numbers;
 import io.quorate.model.SessionId;
 import io.quorate.replica.SessionsAndWatches;
+import io.quorate.transport.clients.statistics.Connections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.clients;
 
+import io.quorate.admin.conditions.CertificatesInUse.Port;
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.model.HostPort;
 import io.quorate.runtime.backpressure.ResponseMemoryLimit;
@@ -8,18 +9,14 @@ import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
-import io.quorate.runtime.monitoring.CertificatesInUse.Port;
-import io.quorate.runtime.monitoring.ConnectionTranslation;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.ConnectionThrottle;
-import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.ListeningPort;
 import io.quorate.transport.clients.TransportSettings;
-import io.quorate.transport.clients.statistics.ConnectionTable;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.zab.quorum.Member;
 import java.net.InetSocketAddress;
@@ -53,21 +50,10 @@ public final class ClientPorts {
     }
 
     public ClientListener open(SocketLoops loops, Inbox inbox) {
-        FourLetterWords answers = new FourLetterWords() {
-            @Override
-            public boolean allows(String word) {
-                return words.allows(word);
-            }
-
-            @Override
-            public @Nullable String answer(String word, ConnectionTable table) {
-                return words.answer(word, ConnectionTranslation.translate(table));
-            }
-        };
         ServerConfig.ClientTls tls = config.clientTls();
         Encryption secure = tls == null ? Encryption.NONE : encryption(tls);
         Encryption plain = tls != null && tls.unified() ? secure.orPlain(false) : Encryption.NONE;
-        ClientListener clients = new ClientListener(loops, transportSettings(config), plain, inbox, answers);
+        ClientListener clients = new ClientListener(loops, transportSettings(config), plain, inbox, words);
         shutdown.add(clients::close);
         if (config.membership().service().reads().room() instanceof ResponseMemoryLimit limit) {
             limit.setUnreadBytes(clients::unreadOutputBytes);

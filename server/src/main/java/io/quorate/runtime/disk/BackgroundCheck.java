@@ -1,6 +1,6 @@
 package io.quorate.runtime.disk;
 
-import io.quorate.admin.DiskCondition;
+import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.FileCheck;
 import io.quorate.storage.directory.FileDamage;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.disk;
 
-import io.quorate.admin.DiskCondition;
-import io.quorate.admin.DiskSpace;
+import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.admin.conditions.DiskSpace;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.DiskGuards;
 import io.quorate.runtime.configuration.ServerConfig;

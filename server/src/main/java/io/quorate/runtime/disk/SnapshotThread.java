@@ -1,7 +1,7 @@
 package io.quorate.runtime.disk;
 
-import io.quorate.admin.DiskCondition;
-import io.quorate.admin.DiskCondition.Housekeeping;
+import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.admin.conditions.DiskCondition.Housekeeping;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;

@@ -2,8 +2,6 @@ package io.quorate.runtime.http;
 
 import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
-import io.quorate.admin.http.Commands;
-import io.quorate.admin.http.Health;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.transport.web.WebHandler;

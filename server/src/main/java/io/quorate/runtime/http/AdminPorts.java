@@ -1,12 +1,12 @@
 package io.quorate.runtime.http;
 
 import io.quorate.admin.RecentEvents;
+import io.quorate.admin.conditions.CertificatesInUse.Port;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.admin.metrics.QuantileWindow;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
-import io.quorate.runtime.monitoring.CertificatesInUse.Port;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;

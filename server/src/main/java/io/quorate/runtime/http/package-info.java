@@ -1,7 +1,7 @@
-/// The HTTP admin server: commands, health checks, metrics, snapshots, and pages from other jars.
+/// The HTTP admin server: ZooKeeper's commands, health checks, metrics, snapshots, and pages from
+/// other jars, such as the console. {@link io.quorate.transport.web} implements HTTP.
 ///
-/// {@link io.quorate.transport.web} implements HTTP, and {@link io.quorate.admin} builds the replies. If the port is
-/// in use, the server still serves clients. The console is not in this package; it is loaded as a service.
+/// If the port is in use, the server still serves clients.
 @NullMarked
 package io.quorate.runtime.http;
 

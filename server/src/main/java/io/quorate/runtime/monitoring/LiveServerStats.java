@@ -1,16 +1,17 @@
 package io.quorate.runtime.monitoring;
 
-import io.quorate.admin.Connections;
-import io.quorate.admin.DiskCondition;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionTracker;
+import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
+import io.quorate.metrics.Sizes;
 import io.quorate.model.HostPort;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -23,9 +24,12 @@ import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.failover.LeaderChanges;
-import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.InternalConnections;
+import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.quorum.LearnerConnection;
+import io.quorate.transport.quorum.QuorumPort;
+import io.quorate.tree.Quota;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,12 +41,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -75,12 +82,12 @@ public final class LiveServerStats implements ServerStats {
     private volatile long lastBackupMillis;
     private volatile long leaderSinceNanos;
     private volatile Sizes proposalSizes = Sizes.NONE;
-    private final DiskCondition diskCondition;
+    private final DiskCondition diskCondition = new DiskCondition();
     private volatile int clientPort = -1;
     private volatile int secureClientPort = -1;
     private volatile @Nullable ClientListener clients;
     private volatile @Nullable ReplicaAccess replica;
-    private volatile @Nullable ObserverLinks observers;
+    private volatile @Nullable QuorumPort learners;
 
     public LiveServerStats(
             ServerConfig config,
@@ -94,7 +101,6 @@ public final class LiveServerStats implements ServerStats {
         this.recentEvents = recentEvents;
         this.initialConfiguration = Secrets.redactFile(text(config.file()));
         this.disk = new DiskUsage(config);
-        this.diskCondition = new DiskCondition();
         this.status = initialReplica.status();
         this.tree = initialReplica.tree();
         this.lastBackupMillis = initialReplica.lastBackupMillis();
@@ -139,8 +145,8 @@ public final class LiveServerStats implements ServerStats {
     }
 
     /// Sets the source of statistics about learners.
-    public void attach(ObserverLinks all) {
-        observers = all;
+    public void attach(QuorumPort port) {
+        learners = port;
     }
 
     /// Called on the replica thread for each txn that is passed to the log.
@@ -301,7 +307,7 @@ public final class LiveServerStats implements ServerStats {
     @Override
     public Connections connections() {
         ClientListener listener = clients;
-        return listener == null ? Connections.NONE : ConnectionTranslation.translate(listener.table());
+        return listener == null ? Connections.NONE : listener.table();
     }
 
     /// The latencies of {@link #connections}, without a visit to each connection.
@@ -327,7 +333,11 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public List<Quota> quotas() {
-        return StateTranslation.quotas(tree);
+        Tree now = tree;
+        return now.quotas().keyList().stream()
+                .map(now::quotaOf)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Override
@@ -359,11 +369,6 @@ public final class LiveServerStats implements ServerStats {
     public MergedPathStats reads() {
         ClientListener listener = clients;
         return listener == null ? new MergedPathStats(List.of()) : listener.reads();
-    }
-
-    @Override
-    public MergedPathStats writes() {
-        return new MergedPathStats(List.of(measurements.writes()));
     }
 
     @Override
@@ -401,23 +406,24 @@ public final class LiveServerStats implements ServerStats {
     public void resetTotals() {
         measurements.reset();
         learnerTimes().reset();
-        ClientListener listener = clients;
-        if (listener != null) {
-            listener.resetTotals();
-        }
+        withClients(ClientListener::resetTotals);
     }
 
     @Override
     public void resetConnections() {
-        ClientListener listener = clients;
-        if (listener != null) {
-            listener.resetConnections();
-        }
+        withClients(ClientListener::resetConnections);
     }
 
     @Override
     public void terminateSession(SessionId session) {
         post(new Event.SessionTerminated(session));
+    }
+
+    private void withClients(Consumer<ClientListener> action) {
+        ClientListener listener = clients;
+        if (listener != null) {
+            action.accept(listener);
+        }
     }
 
     private void post(Event event) {
@@ -429,10 +435,7 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public void terminateConnection(InetSocketAddress remote) {
-        ClientListener listener = clients;
-        if (listener != null) {
-            listener.disconnect(remote);
-        }
+        withClients(listener -> listener.disconnect(remote));
     }
 
     /// Closes the given percentage of the client connections.
@@ -445,29 +448,33 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public void resetConnection(InetSocketAddress remote) {
-        ClientListener listener = clients;
-        if (listener != null) {
-            listener.resetConnection(remote);
-        }
+        withClients(listener -> listener.resetConnection(remote));
     }
 
     @Override
-    public List<Observer> observers() {
-        ObserverLinks all = observers;
-        return all == null ? List.of() : all.synchronizedObservers(status);
+    public List<LearnerConnection> observers() {
+        QuorumPort port = learners;
+        if (port == null) {
+            return List.of();
+        }
+        return status.learners().observing().entrySet().stream()
+                .map(link -> port.connection(link.getKey(), link.getValue()))
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(LearnerConnection::server))
+                .toList();
     }
 
     @Override
     public LearnerTimes learnerTimes() {
-        ObserverLinks all = observers;
-        return all == null ? new LearnerTimes() : all.learnerTimes();
+        QuorumPort port = learners;
+        return port == null ? new LearnerTimes() : port.learnerTimes();
     }
 
     @Override
     public void resetObservers() {
-        ObserverLinks all = observers;
-        if (all != null) {
-            all.reset(status);
+        QuorumPort port = learners;
+        if (port != null) {
+            status.learners().observing().keySet().forEach(port::resetTraffic);
         }
     }
 

@@ -3,15 +3,13 @@ package io.quorate.runtime.monitoring;
 import io.quorate.admin.ServerStats.Configured;
 import io.quorate.admin.ServerStats.Membership;
 import io.quorate.admin.ServerStats.Peer;
-import io.quorate.admin.ServerStats.Quota;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Member;
 import java.util.List;
 import java.util.Objects;
 
-/// Converts settings, members and quotas to the types of {@link io.quorate.admin}, which must not import theirs.
+/// Converts settings and members to the types of {@link io.quorate.admin}, which must not import theirs.
 final class StateTranslation {
     private StateTranslation() {}
 
@@ -60,18 +58,5 @@ final class StateTranslation {
                 Objects.requireNonNullElse(member.clientAddress(), ""),
                 Objects.requireNonNullElse(member.secureClientAddress(), ""),
                 member.votes());
-    }
-
-    static List<Quota> quotas(Tree now) {
-        return now.quotas().keyList().stream()
-                .map(now::quotaOf)
-                .filter(Objects::nonNull)
-                .map(quota -> new Quota(
-                        quota.prefix(),
-                        quota.countLimit(),
-                        quota.bytesLimit(),
-                        quota.usage().count(),
-                        quota.usage().bytes()))
-                .toList();
     }
 }

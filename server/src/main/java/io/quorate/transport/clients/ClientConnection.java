@@ -21,8 +21,8 @@ import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.CloseReason;
-import io.quorate.transport.clients.statistics.ConnectionTable;
 import io.quorate.transport.clients.statistics.ConnectionTraffic;
+import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.clients.statistics.SlowRequest;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
@@ -55,7 +55,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ConnectionId id;
     private final SocketChannel channel;
     private final InetSocketAddress remote;
-    private final long establishedMillis = System.currentTimeMillis();
     private final ConnectionTraffic traffic = new ConnectionTraffic();
     private final ResponseDelivery delivery;
     private final IncomingFrames incoming;
@@ -365,7 +364,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 if (phase == Phase.AWAITING_SESSION) {
                     phase = Phase.OPEN;
                 }
-                Zxid zxid = traffic.last().zxid();
+                Zxid zxid = traffic.lastZxid();
                 onReply(new ServerMessage.Reply(0, zxid, ErrorCode.OK, new Response.Empty()), repliedNanos, nowNanos);
             }
         }
@@ -508,20 +507,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return traffic;
     }
 
-    ConnectionTable.Row row() {
-        return new ConnectionTable.Row(
-                id,
-                remote,
-                session,
-                timeoutMillis,
-                channel.config().isAutoRead(),
-                traffic.outstanding(),
-                traffic.received(),
-                traffic.sent(),
-                establishedMillis,
-                traffic.last(),
-                traffic.latency(),
-                Encryption.isOn(channel));
+    Connections.Row row() {
+        return traffic.row(remote, session, timeoutMillis, channel.config().isAutoRead(), Encryption.isOn(channel));
     }
 
     /// The IP address without the zone of a link-local address, as `ip` ACLs compare it.

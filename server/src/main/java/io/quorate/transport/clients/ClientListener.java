@@ -19,8 +19,7 @@ import io.quorate.transport.ListenSockets;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.clients.statistics.CloseLog;
 import io.quorate.transport.clients.statistics.CloseReason;
-import io.quorate.transport.clients.statistics.ConnectionTable;
-import io.quorate.transport.clients.statistics.LoopTraffic;
+import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.clients.statistics.SlowRequest;
 import io.quorate.transport.clients.statistics.SlowRequestLog;
 import io.quorate.transport.tls.Encryption;
@@ -77,6 +76,8 @@ public final class ClientListener implements AutoCloseable {
 
     /// One for each event loop.
     private final IdentityHashMap<EventExecutor, ResponseDelivery> deliveries = new IdentityHashMap<>();
+
+    private final ClientCounters counters = new ClientCounters(this, deliveries.values());
 
     /// @param loops must outlive the listener
     public ClientListener(SocketLoops loops, TransportSettings settings, Inbox inbox, FourLetterWords words) {
@@ -235,45 +236,14 @@ public final class ClientListener implements AutoCloseable {
     // ---- monitoring and administration
 
     /// A snapshot of all connections and counters. Its cost grows with the number of connections.
-    public ConnectionTable table() {
-        List<ConnectionTable.Row> rows =
-                connections.values().stream().map(ClientConnection::row).toList();
-        return new ConnectionTable(
-                rows, totals(rows.size()), closeLog.counts(), handshakes.limits(requestThrottle, waitingOutput.get()));
+    public Connections table() {
+        return counters.table(
+                connections.values().stream().map(ClientConnection::row).toList());
     }
 
     /// The latencies of {@link #table}, at a cost that does not grow with the number of connections.
     public Map<OpCode, Distribution> latencies() {
-        return LoopTraffic.latencies(loopsTraffic());
-    }
-
-    private List<LoopTraffic> loopsTraffic() {
-        return deliveries.values().stream().map(ResponseDelivery::traffic).toList();
-    }
-
-    private ConnectionTable.Totals totals(int clients) {
-        List<LoopTraffic> loopsTraffic = loopsTraffic();
-        List<FrameWriter> writers =
-                deliveries.values().stream().map(ResponseDelivery::writer).toList();
-        Map<OpCode, Distribution> latencies = LoopTraffic.latencies(loopsTraffic);
-        return new ConnectionTable.Totals(
-                loopsTraffic.stream().mapToLong(LoopTraffic::received).sum(),
-                loopsTraffic.stream().mapToLong(LoopTraffic::sent).sum(),
-                inFlight.get(),
-                clients,
-                latencies,
-                LoopTraffic.operations(loopsTraffic, latencies),
-                writers.stream()
-                        .map(writer -> writer.replySizes().sizes())
-                        .reduce(ConnectionTable.Sizes.NONE, ConnectionTable.Sizes::merge),
-                new ConnectionTable.Volume(
-                        loopsTraffic.stream()
-                                .mapToLong(LoopTraffic::receivedBytes)
-                                .sum(),
-                        writers.stream()
-                                .mapToLong(writer -> writer.replySizes().sum())
-                                .sum(),
-                        writers.stream().mapToLong(FrameWriter::notifiedBytes).sum()));
+        return counters.latencies();
     }
 
     /// The bytes that all clients together have not read yet, for back-pressure.

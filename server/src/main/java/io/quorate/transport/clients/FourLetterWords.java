@@ -1,6 +1,6 @@
 package io.quorate.transport.clients;
 
-import io.quorate.transport.clients.statistics.ConnectionTable;
+import io.quorate.transport.clients.statistics.Connections;
 import org.jspecify.annotations.Nullable;
 
 /// Answers four-letter words, which an operator sends at the start of a connection instead of a handshake.
@@ -19,5 +19,5 @@ public interface FourLetterWords {
     /// @param word four lower-case letters, or {@link #TELNET_CLOSE}; `stmk` is followed by a space and a number
     /// @param connections a snapshot of this listener's connections
     @Nullable
-    String answer(String word, ConnectionTable connections);
+    String answer(String word, Connections connections);
 }

@@ -1,12 +1,13 @@
 package io.quorate.transport.clients;
 
 import io.quorate.metrics.SharedHistogram;
+import io.quorate.metrics.Total;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.ConnectRequest;
-import io.quorate.transport.clients.statistics.ConnectionTable;
 import java.net.InetAddress;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Throttles and counts session handshakes. Thread-safe.
@@ -46,16 +47,15 @@ final class HandshakeLimiter {
         return admitted;
     }
 
-    ConnectionTable.Limits limits(RequestThrottle requests, long waitingOutput) {
-        return new ConnectionTable.Limits(
-                local.get(),
-                remote.get(),
-                withCertificate.get(),
-                resumptions.get(),
-                requests.waits(),
-                requests.refusals(),
-                tokenDeficits.snapshot(),
-                throttle.dropProbability(),
-                waitingOutput);
+    void emitHandshakes(BiConsumer<String, Object> sink) {
+        sink.accept("connection_request_count", new Total(local.get() + remote.get() + withCertificate.get()));
+        sink.accept("connection_revalidate_count", new Total(resumptions.get()));
+        sink.accept("non_mtls_local_conn_count", local.get());
+        sink.accept("non_mtls_remote_conn_count", remote.get());
+    }
+
+    void emitThrottle(BiConsumer<String, Object> sink) {
+        sink.accept("connection_token_deficit", tokenDeficits.snapshot());
+        sink.accept("connection_drop_probability", throttle.dropProbability());
     }
 }

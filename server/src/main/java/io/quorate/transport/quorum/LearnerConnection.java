@@ -1,5 +1,6 @@
 package io.quorate.transport.quorum;
 
+import io.quorate.model.ServerId;
 import java.net.SocketAddress;
 
 /// The statistics of a learner's connection, for operators and monitoring.
@@ -11,6 +12,7 @@ import java.net.SocketAddress;
 /// @param lastZxid the last zxid sent to the learner; -1 before the first
 /// @param queued the number of buffers waiting to be sent, each with several packets
 public record LearnerConnection(
+        ServerId server,
         SocketAddress remote,
         long establishedMillis,
         long received,

@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.netty.util.ReferenceCountUtil;
+import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.replica.Event;
@@ -240,21 +240,12 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     /// Returns null if the link is not connected. Thread-safe.
     @Nullable
-    LearnerConnection connection() {
+    LearnerConnection connection(ServerId learner) {
         Channel to = channel;
         SocketAddress remote = to == null ? null : to.remoteAddress();
         if (to == null || remote == null) {
             return null;
         }
-        ChannelOutboundBuffer buffer = to.unsafe().outboundBuffer();
-        return new LearnerConnection(
-                remote,
-                traffic.establishedMillis(),
-                traffic.received(),
-                traffic.sent(),
-                traffic.requests(),
-                traffic.lastZxid(),
-                buffer == null ? 0 : buffer.size(),
-                buffer == null ? 0 : buffer.totalPendingWriteBytes());
+        return traffic.snapshot(learner, remote, to.unsafe().outboundBuffer());
     }
 }

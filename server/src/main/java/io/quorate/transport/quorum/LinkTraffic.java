@@ -1,10 +1,14 @@
 package io.quorate.transport.quorum;
 
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.quorate.metrics.LearnerTimes;
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
+import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// Packet counts and latencies of the link to one learner. Latency is sampled: one batch and one proposal are
 /// timed at a time. Any thread may read the counts.
@@ -101,23 +105,16 @@ final class LinkTraffic {
         lastZxid.set(NO_ZXID);
     }
 
-    long establishedMillis() {
-        return establishedMillis;
-    }
-
-    long received() {
-        return received.get();
-    }
-
-    long sent() {
-        return sent.get();
-    }
-
-    long requests() {
-        return requests.get();
-    }
-
-    long lastZxid() {
-        return lastZxid.get();
+    LearnerConnection snapshot(ServerId learner, SocketAddress remote, @Nullable ChannelOutboundBuffer unsent) {
+        return new LearnerConnection(
+                learner,
+                remote,
+                establishedMillis,
+                received.get(),
+                sent.get(),
+                requests.get(),
+                lastZxid.get(),
+                unsent == null ? 0 : unsent.size(),
+                unsent == null ? 0 : unsent.totalPendingWriteBytes());
     }
 }

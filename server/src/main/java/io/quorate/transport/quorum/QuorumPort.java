@@ -3,6 +3,7 @@ package io.quorate.transport.quorum;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.quorate.metrics.LearnerTimes;
+import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotSource;
@@ -212,9 +213,9 @@ public final class QuorumPort implements AutoCloseable {
     }
 
     /// Returns null if the link is closed. Thread-safe.
-    public @Nullable LearnerConnection connection(LinkId link) {
+    public @Nullable LearnerConnection connection(LinkId link, ServerId learner) {
         Link target = links.get(link);
-        return target == null ? null : target.connection();
+        return target == null ? null : target.connection(learner);
     }
 
     /// The latencies of learners, including disconnected ones.

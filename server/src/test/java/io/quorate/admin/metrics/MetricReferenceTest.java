@@ -1,15 +1,15 @@
 package io.quorate.admin.metrics;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
-import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Metric;
 import io.quorate.metrics.Total;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.reference.ReferencePage;
-import io.quorate.runtime.monitoring.ConnectionTranslation;
-import io.quorate.transport.clients.statistics.ConnectionTable;
+import io.quorate.transport.SocketLoops;
+import io.quorate.transport.clients.ClientListener;
+import io.quorate.transport.clients.TransportSettings;
+import io.quorate.transport.clients.statistics.Connections;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,19 +21,18 @@ import org.junit.jupiter.api.Test;
 
 /// `docs/metrics.md` has every metric of every role, with its type.
 final class MetricReferenceTest {
-    private static final Connections IDLE = ConnectionTranslation.translate(new ConnectionTable(
-            List.of(),
-            new ConnectionTable.Totals(
-                    0, 0, 0, 0, Map.of(), Map.of(), ConnectionTable.Sizes.NONE, new ConnectionTable.Volume(0, 0, 0)),
-            Map.of(),
-            new ConnectionTable.Limits(0, 0, 0, 0, 0, 0, Distribution.EMPTY, 0, 0)));
+    private static Connections idle() {
+        try (SocketLoops loops = new SocketLoops(1)) {
+            return new ClientListener(loops, TransportSettings.defaults(), _ -> {}, (_, _) -> null).table();
+        }
+    }
 
     @Test
     void pageHasEveryMetric() throws IOException {
         Map<String, List<String>> types = new HashMap<>();
         for (ServerState state : ServerState.values()) {
             ServerStats stats = new FixedServerStats(FixedServerStats.status(state, "broadcast", true, false));
-            Monitor.values(stats, IDLE).forEach((name, value) -> types.put(name, List.of(type(value))));
+            Monitor.values(stats, idle()).forEach((name, value) -> types.put(name, List.of(type(value))));
         }
         addPrometheusOnly(types);
         List<String> alwaysZero = new ArrayList<>();

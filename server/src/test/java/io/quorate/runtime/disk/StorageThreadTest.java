@@ -2,7 +2,7 @@ package io.quorate.runtime.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.admin.DiskCondition;
+import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.harness.Eventually;
 import io.quorate.metrics.Measurements;
 import io.quorate.model.Zxid;

@@ -1,10 +1,9 @@
 package io.quorate.runtime.http;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.FixedServerStats;
-import io.quorate.admin.http.Commands;
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.reference.ReferencePage;
+import io.quorate.transport.clients.statistics.Connections;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

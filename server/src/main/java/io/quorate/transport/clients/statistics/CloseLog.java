@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,10 +51,8 @@ public final class CloseLog {
         return ControlCharacters.escape(start);
     }
 
-    public Map<CloseReason, Long> counts() {
-        Map<CloseReason, Long> copy = new EnumMap<>(CloseReason.class);
-        counts.forEach((reason, count) -> copy.put(reason, count.get()));
-        return copy;
+    public long countOf(CloseReason... reasons) {
+        return Stream.of(reasons).mapToLong(reason -> of(counts, reason).get()).sum();
     }
 
     private static AtomicLong of(Map<CloseReason, AtomicLong> map, CloseReason reason) {

@@ -1,8 +1,10 @@
 package io.quorate.transport.clients.statistics;
 
 import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ public final class ConnectionTraffic {
     /// The requests, at the same ring index.
     private @Nullable Request[] requests = new Request[1];
 
+    private final long establishedMillis = System.currentTimeMillis();
     private int oldest;
     private int outstanding;
 
@@ -110,25 +113,33 @@ public final class ConnectionTraffic {
         return outstanding;
     }
 
-    public long received() {
-        return received;
+    public Zxid lastZxid() {
+        return new Zxid(lastZxid);
     }
 
-    public long sent() {
-        return sent;
-    }
-
-    public Latency latency() {
-        return latencies.latency();
-    }
-
-    public ConnectionTable.Last last() {
-        return new ConnectionTable.Last(
+    public Connections.Row row(
+            InetSocketAddress remote, SessionId session, int timeoutMillis, boolean reading, boolean encrypted) {
+        long answeredNanos = lastAnsweredNanos;
+        long lastActiveMillis = answeredNanos == 0
+                ? establishedMillis
+                : System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - answeredNanos);
+        return new Connections.Row(
+                remote,
+                session,
+                timeoutMillis,
+                reading,
+                outstanding,
+                received,
+                sent,
+                establishedMillis,
+                lastActiveMillis + timeoutMillis,
                 lastOp,
                 lastXid,
-                new Zxid(lastZxid),
-                lastAnsweredNanos,
-                TimeUnit.NANOSECONDS.toMillis(lastLatencyNanos));
+                lastZxid(),
+                TimeUnit.NANOSECONDS.toMillis(answeredNanos),
+                TimeUnit.NANOSECONDS.toMillis(lastLatencyNanos),
+                latencies.latency(),
+                encrypted);
     }
 
     /// Resets the statistics, but keeps the outstanding requests.

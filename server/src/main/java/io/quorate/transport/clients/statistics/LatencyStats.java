@@ -23,13 +23,10 @@ final class LatencyStats {
         maxNanos = 0;
     }
 
-    Latency latency() {
-        return count == 0
-                ? Latency.NONE
-                : new Latency(
-                        count,
-                        TimeUnit.NANOSECONDS.toMillis(minNanos),
-                        (double) sumNanos / count / TimeUnit.MILLISECONDS.toNanos(1),
-                        TimeUnit.NANOSECONDS.toMillis(maxNanos));
+    Connections.Latency latency() {
+        return new Connections.Latency(
+                TimeUnit.NANOSECONDS.toMillis(minNanos),
+                (double) sumNanos / Math.max(1, count) / TimeUnit.MILLISECONDS.toNanos(1),
+                TimeUnit.NANOSECONDS.toMillis(maxNanos));
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.transport.clients.statistics;
 
 import io.quorate.metrics.SingleWriterCounter;
+import io.quorate.metrics.Sizes;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Statistics of reply sizes. One event loop writes them without locking; any thread may read them.
@@ -35,7 +36,7 @@ public final class SizeStats {
         return sum.value();
     }
 
-    public ConnectionTable.Sizes sizes() {
-        return new ConnectionTable.Sizes(last.get(), min.get(), max.get());
+    public Sizes sizes() {
+        return new Sizes(last.get(), min.get(), max.get());
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.test.server;
 
-import io.quorate.admin.Connections;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -11,6 +10,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
+import io.quorate.transport.clients.statistics.Connections;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,16 +1,19 @@
 package io.quorate.test.server;
 
-import io.quorate.admin.Connections;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
+import io.quorate.metrics.Sizes;
 import io.quorate.model.SessionId;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import io.quorate.runtime.Version;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.quorum.LearnerConnection;
+import io.quorate.tree.Quota;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -222,7 +225,7 @@ final class TestServerStats implements ServerStats {
     }
 
     @Override
-    public List<Observer> observers() {
+    public List<LearnerConnection> observers() {
         return List.of();
     }
 

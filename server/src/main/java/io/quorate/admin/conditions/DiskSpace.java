@@ -1,0 +1,13 @@
+package io.quorate.admin.conditions;
+
+import java.nio.file.Path;
+
+/// The space on the file system of `dataDir` or `dataLogDir`, as last measured.
+///
+/// @param freeBytes what this process may still write
+/// @param lowBelowBytes with less free space, the disk needs attention; depends on its size and on the size of the tree
+public record DiskSpace(Path directory, long freeBytes, long totalBytes, long lowBelowBytes) {
+    public boolean isLow() {
+        return freeBytes < lowBelowBytes;
+    }
+}

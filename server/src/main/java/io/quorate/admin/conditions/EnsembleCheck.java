@@ -1,0 +1,164 @@
+package io.quorate.admin.conditions;
+
+import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Status;
+import io.quorate.transport.quorum.LearnerConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Whether this server serves clients, and whether the other servers keep up.
+public final class EnsembleCheck implements ConditionCheck {
+    /// Observers acknowledge nothing, so only the data that wait for them show their lag.
+    private static final long MAX_QUEUED_BYTES = 1 << 20;
+
+    private final ServerId self;
+    private final Supplier<Status> statuses;
+    private final Supplier<List<ServerId>> connectedPeers;
+    private final Supplier<List<LearnerConnection>> observers;
+    private final boolean hasOracle;
+
+    /// @param connectedPeers the servers with an open election connection
+    public EnsembleCheck(
+            ServerId self,
+            Supplier<Status> statuses,
+            Supplier<List<ServerId>> connectedPeers,
+            Supplier<List<LearnerConnection>> observers,
+            boolean hasOracle) {
+        this.self = self;
+        this.statuses = statuses;
+        this.connectedPeers = connectedPeers;
+        this.observers = observers;
+        this.hasOracle = hasOracle;
+    }
+
+    @Override
+    public List<Condition> evaluate() {
+        Status status = statuses.get();
+        if (!status.serving()) {
+            return List.of(notServing(status));
+        }
+        if (status.standalone()) {
+            return List.of();
+        }
+        List<Condition> found = new ArrayList<>();
+        if (lacksSpareVoter(status)) {
+            found.add(noSpareVoter(status));
+        }
+        List<ServerId> missing = new ArrayList<>();
+        List<ServerId> lagging = new ArrayList<>();
+        List<ServerId> connected = connectedPeers.get();
+        for (ServerId voter : votersOutOfSync(status)) {
+            if (!connected.contains(voter) && !voter.equals(self)) {
+                missing.add(voter);
+            } else if (!status.rejoining().servers().contains(voter)) {
+                lagging.add(voter);
+            }
+        }
+        observers.get().stream()
+                .filter(observer -> observer.queuedBytes() > MAX_QUEUED_BYTES && status.observes(observer.server()))
+                .forEach(observer -> lagging.add(observer.server()));
+        if (!missing.isEmpty()) {
+            found.add(missing(missing));
+        }
+        if (!lagging.isEmpty()) {
+            found.add(lagging(lagging));
+        }
+        return found;
+    }
+
+    private Condition notServing(Status status) {
+        if (status.memory().excessiveBytes() > 0) {
+            return ConditionKind.NOT_SERVING.with(
+                    Sentence.of("This server serves no clients: its heap is too small."),
+                    Sentence.of("Raise ZK_SERVER_HEAP, or delete znodes. The server tries again by itself."));
+        }
+        if (status.standalone() || status.state() != ServerState.LOOKING) {
+            return ConditionKind.NOT_SERVING.with(
+                    Sentence.of("This server serves no clients: it is still synchronizing."),
+                    Sentence.of("Wait. If it starts over again and again, read its log, and raise initLimit."));
+        }
+        List<ServerId> connected = connectedPeers.get();
+        List<ServerId> reached = status.config().voterIds().stream()
+                .filter(voter -> voter.equals(self) || connected.contains(voter))
+                .toList();
+        Sentence voters = Sentence.of("%s of %s voters can be reached", reached.size(), status.voters());
+        return ConditionKind.NOT_SERVING.with(
+                status.readOnly()
+                        ? Sentence.of("This server has no leader, so clients can only read: %s.", voters)
+                        : Sentence.of("This server has no leader and serves no clients: %s.", voters),
+                adviceWithoutLeader(status, reached));
+    }
+
+    private static Sentence adviceWithoutLeader(Status status, List<ServerId> reached) {
+        if (status.rejoining().lacksQuorum()) {
+            return Sentence.of("Too many voters have lost their data: see quorate recover.");
+        }
+        if (status.rejoining().reason() == Rejoin.SUPERSEDED) {
+            return Sentence.of(
+                    "Do not recover again: this server joins when the recovered ensemble has a leader and lists it as a voter.");
+        }
+        List<ServerId> withData = reached.stream()
+                .filter(voter -> !status.rejoining().servers().contains(voter))
+                .toList();
+        return status.config().isQuorum(withData)
+                ? Sentence.of(
+                        "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
+                : Sentence.of(
+                        "Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.");
+    }
+
+    /// With an oracle, one of two voters can go on alone.
+    private boolean lacksSpareVoter(Status status) {
+        List<ServerId> inSync = status.inSync();
+        if (hasOracle && status.voters() == 2 && inSync.size() == 2) {
+            return false;
+        }
+        return inSync.stream()
+                .anyMatch(lost -> !status.config()
+                        .isQuorum(inSync.stream()
+                                .filter(voter -> !voter.equals(lost))
+                                .toList()));
+    }
+
+    private static Condition noSpareVoter(Status status) {
+        if (status.inSync().size() == status.voters()) {
+            return ConditionKind.NO_SPARE_VOTER.with(
+                    Sentence.of(
+                            "The ensemble has no spare voter: with the voters %s, one failure can stop it.",
+                            Amounts.list(status.inSync())),
+                    Sentence.of("Run three or five voters."));
+        }
+        return ConditionKind.NO_SPARE_VOTER.with(
+                Sentence.of(
+                        "The ensemble has no spare voter: only %s of %s voters are in sync.",
+                        status.inSync().size(), status.voters()),
+                Sentence.of("Bring the other voters back. Until then, do not stop or restart a server."));
+    }
+
+    /// Empty if the leader does not report who is in sync.
+    private static List<ServerId> votersOutOfSync(Status status) {
+        return status.config().voterIds().stream()
+                .filter(voter -> !status.inSync().isEmpty() && !status.inSync().contains(voter))
+                .toList();
+    }
+
+    private static Condition missing(List<ServerId> servers) {
+        return ConditionKind.VOTER_MISSING.with(
+                servers.size() == 1
+                        ? Sentence.of("Server %s is down or unreachable.", servers.getFirst())
+                        : Sentence.of("Servers %s are down or unreachable.", Amounts.list(servers)),
+                Sentence.of("Start what is down, or check the network. Replace a server that is lost for good."));
+    }
+
+    private static Condition lagging(List<ServerId> servers) {
+        return ConditionKind.SERVER_LAGGING.with(
+                servers.size() == 1
+                        ? Sentence.of("Server %s does not keep up with the leader.", servers.getFirst())
+                        : Sentence.of("Servers %s do not keep up with the leader.", Amounts.list(servers)),
+                Sentence.of("Check the disk, the network and the pauses of the JVM there."));
+    }
+}

@@ -1,0 +1,29 @@
+package io.quorate.admin.conditions;
+
+import io.quorate.model.Sentence;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Whether this server keeps committed writes that the ensemble has lost. It lasts until the files are removed.
+public final class LostWritesCheck implements ConditionCheck {
+    private final Supplier<@Nullable String> keptFiles;
+
+    public LostWritesCheck(Supplier<@Nullable String> keptFiles) {
+        this.keptFiles = keptFiles;
+    }
+
+    @Override
+    public List<Condition> evaluate() {
+        String files = keptFiles.get();
+        if (files == null) {
+            return List.of();
+        }
+        return List.of(ConditionKind.WRITES_LOST
+                .with(
+                        Sentence.of("The ensemble has lost acknowledged writes, which this server has kept aside."),
+                        Sentence.of(
+                                "Read them with quorate log, and repeat those that you need. Then move the kept files out of the data directories."))
+                .withDetail(Sentence.of("Files: %s.", files)));
+    }
+}

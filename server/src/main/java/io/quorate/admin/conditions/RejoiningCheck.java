@@ -1,0 +1,52 @@
+package io.quorate.admin.conditions;
+
+import io.quorate.model.Sentence;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Rejoining;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Whether servers have lost their data, and whether the others can give it back.
+public final class RejoiningCheck implements ConditionCheck {
+    private final Supplier<Rejoining> state;
+
+    public RejoiningCheck(Supplier<Rejoining> state) {
+        this.state = state;
+    }
+
+    @Override
+    public List<Condition> evaluate() {
+        Rejoining now = state.get();
+        if (now.lacksQuorum()) {
+            return List.of(
+                    ConditionKind.REJOINING_WITHOUT_QUORUM.with(
+                            Sentence.of(
+                                    "No leader can be elected: without the voters that have lost their data (%s), there is no quorum.",
+                                    Amounts.list(now.servers())),
+                            Sentence.of(
+                                    "Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.")));
+        }
+        Sentence sentence = switch (now.reason()) {
+            case EMPTY -> Sentence.of("This server has lost its data, and is rejoining.");
+            case DAMAGED -> Sentence.of("This server has damaged files, and is rejoining.");
+            case SUPERSEDED ->
+                Sentence.of("This server has a history that the ensemble has abandoned, and is rejoining.");
+            case OUTDATED -> Sentence.of("This server was started on an older copy of its data, and is rejoining.");
+            case NONE ->
+                now.servers().size() == 1
+                        ? Sentence.of(
+                                "Server %s has lost its data, and is rejoining.",
+                                now.servers().getFirst())
+                        : Sentence.of(
+                                "Servers %s have lost their data, and are rejoining.", Amounts.list(now.servers()));
+        };
+        if (now.reason() == Rejoin.NONE && now.servers().isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                ConditionKind.REJOINING.with(
+                        sentence,
+                        Sentence.of(
+                                "Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader's data.")));
+    }
+}

@@ -1,0 +1,222 @@
+package io.quorate.runtime.http;
+
+import io.quorate.admin.Fields;
+import io.quorate.admin.Mode;
+import io.quorate.admin.Numbers;
+import io.quorate.admin.Secrets;
+import io.quorate.admin.ServerStats;
+import io.quorate.admin.metrics.Monitor;
+import io.quorate.admin.words.ConnectionLine;
+import io.quorate.admin.words.Environment;
+import io.quorate.metrics.Metric;
+import io.quorate.metrics.Sizes;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.txn.DigestAt;
+import io.quorate.replica.Status;
+import io.quorate.transport.clients.statistics.Connections;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// Builds the replies of the commands about this server.
+final class ServerFields {
+    private final ServerStats stats;
+
+    ServerFields(ServerStats stats) {
+        this.stats = stats;
+    }
+
+    Fields configuration() {
+        ServerStats.Configured configured = stats.configured();
+        return new Fields()
+                .with("client_port", configured.clientPort())
+                .with("data_dir", configured.snapshotDirectory())
+                .with("data_log_dir", configured.logDirectory())
+                .with("tick_time", configured.tickMillis())
+                .with("max_client_cnxns", configured.maxPerAddress())
+                .with("min_session_timeout", configured.minSessionTimeoutMillis())
+                .with("max_session_timeout", configured.maxSessionTimeoutMillis())
+                .with("server_id", configured.serverId())
+                .with("client_port_listen_backlog", configured.backlog())
+                .with(stats.changedSettings());
+    }
+
+    Fields initialConfiguration() {
+        return new Fields().with("initial_configuration", stats.initialConfiguration());
+    }
+
+    Fields directories() {
+        return new Fields().with("datadir_size", stats.snapshotBytes()).with("logdir_size", stats.logBytes());
+    }
+
+    Fields environment() {
+        Fields fields = new Fields();
+        for (String line : Environment.lines(stats.version())) {
+            int equals = line.indexOf('=');
+            fields.with(line.substring(0, equals), line.substring(equals + 1));
+        }
+        return fields;
+    }
+
+    Fields systemProperties() {
+        Fields fields = new Fields();
+        System.getProperties().stringPropertyNames().stream()
+                .sorted()
+                .forEach(name -> fields.with(name, Secrets.redact(name, System.getProperty(name, ""))));
+        return fields;
+    }
+
+    Fields readOnly() {
+        return new Fields().with("read_only", stats.status().readOnly());
+    }
+
+    Fields monitor() {
+        return new Fields().with(Monitor.lines(stats, stats.connections()));
+    }
+
+    Fields lastSnapshot() {
+        ServerStats.LastSnapshot last = stats.lastSnapshot();
+        return new Fields()
+                .with("zxid", Long.toHexString(last == null ? -1 : last.zxid().value()))
+                .with("timestamp", last == null ? -1 : last.takenSeconds());
+    }
+
+    Fields digests() {
+        List<Fields> digests = new ArrayList<>();
+        for (DigestAt past : stats.status().digests()) {
+            digests.add(new Fields()
+                    .with("zxid", past.zxid().value())
+                    .with("digest", past.digest().treeDigest())
+                    .with("digest_version", past.digest().version()));
+        }
+        return new Fields().with("digests", digests);
+    }
+
+    Fields watchSummary() {
+        Status.Counts counts = stats.status().counts();
+        return new Fields()
+                .with("num_connections", counts.watchers())
+                .with("num_paths", counts.watchedPaths())
+                .with("num_total_watches", counts.watches());
+    }
+
+    // ---- the trace mask
+
+    Fields traceMask() {
+        return new Fields().with("tracemask", stats.traceMask().get());
+    }
+
+    Fields setTraceMask(Map<String, String> parameters) {
+        String mask = parameters.get("traceMask");
+        if (mask == null) {
+            return new Fields().with("error", "setTraceMask requires long traceMask argument");
+        }
+        try {
+            stats.traceMask().set(Long.parseLong(mask));
+            return traceMask();
+        } catch (NumberFormatException ignored) {
+            return new Fields().with("error", "setTraceMask requires long traceMask argument, got " + mask);
+        }
+    }
+
+    // ---- statistics
+
+    Fields statistics() {
+        return statistics(stats.connections());
+    }
+
+    Fields statisticsWithConnections() {
+        Connections connections = stats.connections();
+        return withConnections(connections, ServerFields::brief, statistics(connections));
+    }
+
+    /// Adds plain and TLS connections as separate lists, as ZooKeeper does.
+    private static Fields withConnections(
+            Connections connections, Function<Connections.Row, Fields> describe, Fields fields) {
+        return fields.with("connections", describe(connections, false, describe))
+                .with("secure_connections", describe(connections, true, describe));
+    }
+
+    private static List<Fields> describe(
+            Connections connections, boolean encrypted, Function<Connections.Row, Fields> describe) {
+        return connections.rows().stream()
+                .filter(row -> row.encrypted() == encrypted)
+                .map(describe)
+                .toList();
+    }
+
+    private Fields statistics(Connections connections) {
+        Status status = stats.status();
+        Sizes responses = connections.responses();
+        Connections.Latency latency = connections.latency();
+        Fields server = new Fields()
+                .with("packets_sent", connections.sent())
+                .with("packets_received", connections.received())
+                .with("fsync_threshold_exceed_count", stats.measurements().countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT))
+                .with("client_response_stats", sizes(responses))
+                .with("data_dir_size", stats.snapshotBytes())
+                .with("log_dir_size", stats.logBytes())
+                .with("last_processed_zxid", status.zxid().value())
+                .with("outstanding_requests", connections.outstanding())
+                .with("server_state", Mode.of(status))
+                .with("avg_latency", Numbers.rounded(latency.averageMillis()))
+                .with("max_latency", latency.maxMillis())
+                .with("min_latency", latency.minMillis())
+                .with("num_alive_client_connections", connections.rows().size())
+                .with("provider_null", false)
+                .with("uptime", stats.uptimeMillis())
+                .with("auth_failed_count", connections.counters().get("auth_failed_count"))
+                .with("non_mtlslocal_conn_count", connections.counters().get("non_mtls_local_conn_count"))
+                .with("non_mtlsremote_conn_count", connections.counters().get("non_mtls_remote_conn_count"));
+        Fields fields = new Fields()
+                .with("version", stats.version())
+                .with("read_only", status.readOnly())
+                .with("server_stats", server)
+                .with("client_response", sizes(responses));
+        if (!status.standalone() && stats.proposalSizes().last() >= 0) {
+            fields.with("proposal_stats", sizes(stats.proposalSizes()));
+        }
+        return fields.with("node_count", status.counts().znodes());
+    }
+
+    private static Fields sizes(Sizes sizes) {
+        return new Fields()
+                .with("last_buffer_size", sizes.last())
+                .with("min_buffer_size", sizes.min())
+                .with("max_buffer_size", sizes.max());
+    }
+
+    // ---- connections
+
+    Fields connections() {
+        return withConnections(stats.connections(), ServerFields::full, new Fields());
+    }
+
+    private static Fields brief(Connections.Row row) {
+        return new Fields()
+                .with("remote_socket_address", ConnectionLine.address(row).substring(1))
+                .with("interest_ops", row.reading() ? 1 : 0)
+                .with("outstanding_requests", row.outstanding())
+                .with("packets_received", row.received())
+                .with("packets_sent", row.sent());
+    }
+
+    private static Fields full(Connections.Row row) {
+        Fields fields = brief(row);
+        if (!row.session().equals(SessionId.NONE)) {
+            fields.with("session_id", row.session().value())
+                    .with("last_operation", ConnectionLine.shortName(row.lastOp()))
+                    .with("established", row.establishedMillis())
+                    .with("session_timeout", row.timeoutMillis())
+                    .with("last_cxid", row.lastXid())
+                    .with("last_zxid", row.lastZxid().value())
+                    .with("last_response_time", row.lastResponseMillis())
+                    .with("last_latency", row.lastLatencyMillis())
+                    .with("min_latency", row.latency().minMillis())
+                    .with("avg_latency", (long) row.latency().averageMillis())
+                    .with("max_latency", row.latency().maxMillis());
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.runtime.http;
+
+import io.quorate.admin.Fields;
+import io.quorate.admin.ServerStats;
+import io.quorate.admin.words.WatchTable;
+import io.quorate.model.SessionId;
+import io.quorate.replica.SessionsAndWatches;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// Builds the replies of the commands that list sessions and watches.
+final class SessionAndWatchFields {
+    private final ServerStats stats;
+
+    SessionAndWatchFields(ServerStats stats) {
+        this.stats = stats;
+    }
+
+    static Fields notServing() {
+        return new Fields().with("error", "This ZooKeeper instance is not currently serving requests");
+    }
+
+    private Fields withSessionsAndWatches(Function<SessionsAndWatches, Fields> answer) {
+        SessionsAndWatches listing = stats.sessionsAndWatches();
+        return listing == null ? notServing() : answer.apply(listing);
+    }
+
+    Fields dump() {
+        return withSessionsAndWatches(listing -> {
+            Fields expiries = new Fields();
+            if (listing.expiries() != null) {
+                listing.expiries().forEach((millis, sessions) -> expiries.with(millis, numbers(sessions)));
+            }
+            return new Fields()
+                    .with("expiry_time_to_session_ids", expiries)
+                    .with("session_id_to_ephemeral_paths", numbered(listing.ephemerals()));
+        });
+    }
+
+    Fields watches() {
+        return withSessionsAndWatches(listing ->
+                new Fields().with("session_id_to_watched_paths", numbered(WatchTable.bySession(listing.watches()))));
+    }
+
+    Fields watchesByPath() {
+        return withSessionsAndWatches(listing -> {
+            Fields sessions = new Fields();
+            WatchTable.byPath(listing.watches()).forEach((path, watchers) -> sessions.with(path, numbers(watchers)));
+            return new Fields().with("path_to_session_ids", sessions);
+        });
+    }
+
+    private static Fields numbered(Map<SessionId, ?> bySession) {
+        Fields fields = new Fields();
+        bySession.forEach((session, value) -> fields.with(session.value(), value));
+        return fields;
+    }
+
+    private static List<Long> numbers(Iterable<SessionId> sessions) {
+        List<Long> numbers = new ArrayList<>();
+        sessions.forEach(session -> numbers.add(session.value()));
+        return numbers;
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.runtime.monitoring;
+
+import io.quorate.admin.RecentEvents;
+import io.quorate.admin.conditions.BackupCheck;
+import io.quorate.admin.conditions.CertificateCheck;
+import io.quorate.admin.conditions.ClientCheck;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionCheck;
+import io.quorate.admin.conditions.DigestMismatchCheck;
+import io.quorate.admin.conditions.DiskCheck;
+import io.quorate.admin.conditions.EnsembleCheck;
+import io.quorate.admin.conditions.FlushCheck;
+import io.quorate.admin.conditions.HeapCheck;
+import io.quorate.admin.conditions.LostWritesCheck;
+import io.quorate.admin.conditions.RejoiningCheck;
+import io.quorate.admin.conditions.Severity;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the checks of a server in the background, and logs when a condition begins and ends.
+public final class ConditionMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Conditions");
+
+    private static final int SAMPLE_SECONDS = 5;
+
+    private final LiveServerStats stats;
+    private final Set<String> logged = new HashSet<>();
+
+    private ConditionMonitor(LiveServerStats stats) {
+        this.stats = stats;
+    }
+
+    /// @param lostWrites the files with writes that the ensemble has lost; null if there are none
+    /// @param shutdown receives the thread
+    public static void start(
+            LiveServerStats stats,
+            RecentEvents events,
+            Supplier<@Nullable String> lostWrites,
+            ShutdownSequence shutdown) {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("conditions").factory());
+        shutdown.add(timer::shutdownNow);
+        for (ConditionCheck check : checks(stats, events, lostWrites)) {
+            stats.conditionTracker().add(check);
+            repeat(timer, SAMPLE_SECONDS, () -> check.sample(System.nanoTime()));
+        }
+        repeat(timer, 1, new ConditionMonitor(stats)::logChanges);
+    }
+
+    private static List<ConditionCheck> checks(
+            LiveServerStats stats, RecentEvents events, Supplier<@Nullable String> lostWrites) {
+        ServerConfig.Membership membership = stats.config().membership();
+        return List.of(
+                new EnsembleCheck(
+                        membership.self(),
+                        stats::status,
+                        events::connectedPeers,
+                        stats::observers,
+                        membership.oracle() != null),
+                new RejoiningCheck(() -> stats.status().rejoining()),
+                new LostWritesCheck(lostWrites),
+                new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
+                new DiskCheck(stats.diskCondition(), InstantSource.system()),
+                new CertificateCheck(
+                        stats.certificates()::expiries,
+                        stats.certificates()::refresh,
+                        () -> stats.config().monitoring().warnings().certificate(),
+                        InstantSource.system()),
+                new BackupCheck(
+                        stats::backupAgeSeconds,
+                        () -> stats.config().monitoring().warnings().backup()),
+                new ClientCheck(new LiveClients(stats), System.nanoTime()),
+                new FlushCheck(stats.measurements(), System.nanoTime()),
+                new DigestMismatchCheck(stats.measurements()));
+    }
+
+    private static void repeat(ScheduledExecutorService timer, int seconds, Runnable work) {
+        Runnable guarded = () -> {
+            try {
+                work.run();
+            } catch (RuntimeException e) {
+                // The timer would stop silently.
+                LOG.warn("Cannot evaluate the conditions", e);
+            }
+        };
+        var unused = timer.scheduleWithFixedDelay(guarded, 1, seconds, TimeUnit.SECONDS);
+    }
+
+    private void logChanges() {
+        if (stats.isStopping()) {
+            return;
+        }
+        List<Condition> current = stats.conditions();
+        for (String kind : List.copyOf(logged)) {
+            if (current.stream().noneMatch(condition -> condition.kind().equals(kind))) {
+                logged.remove(kind);
+                LOG.info("Condition {} has ended", kind);
+            }
+        }
+        for (Condition condition : current) {
+            if (logged.add(condition.kind())) {
+                String line = "Condition " + condition.kind() + " has begun: " + condition.description() + " "
+                        + condition.advice();
+                if (condition.severity() == Severity.NOTE) {
+                    LOG.info("{}", line);
+                } else {
+                    LOG.warn("{}", line);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.transport.clients;
+
+import io.quorate.metrics.Distribution;
+import io.quorate.metrics.Sizes;
+import io.quorate.metrics.Total;
+import io.quorate.model.OpCode;
+import io.quorate.transport.clients.statistics.CloseLog;
+import io.quorate.transport.clients.statistics.CloseReason;
+import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.clients.statistics.LoopTraffic;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+import java.util.function.ToLongFunction;
+
+/// Adds up the traffic of all event loops, throttling and closed connections. The counters have
+/// ZooKeeper's names, except for the additional ones per close reason.
+record ClientCounters(ClientListener listener, Collection<ResponseDelivery> loops) {
+    Connections table(List<Connections.Row> rows) {
+        Map<OpCode, Distribution> latencies = latencies();
+        Map<String, Object> counters = counters();
+        counters.putAll(OperationCounts.of(LoopTraffic.operations(traffic(), latencies)));
+        return new Connections(
+                rows,
+                sum(loop -> loop.traffic().received()),
+                sum(loop -> loop.traffic().sent()),
+                listener.requestsInFlight(),
+                latencies,
+                loops.stream().map(loop -> loop.writer().replySizes().sizes()).reduce(Sizes.NONE, Sizes::merge),
+                counters);
+    }
+
+    Map<OpCode, Distribution> latencies() {
+        return LoopTraffic.latencies(traffic());
+    }
+
+    private List<LoopTraffic> traffic() {
+        return loops.stream().map(ResponseDelivery::traffic).toList();
+    }
+
+    /// Returns the counters in display order.
+    private Map<String, Object> counters() {
+        Map<String, Object> counters = new LinkedHashMap<>();
+        ObjLongConsumer<String> total = (name, value) -> counters.put(name, new Total(value));
+        CloseLog closed = listener.closeLog();
+        total.accept("bytes_received_count", sum(loop -> loop.traffic().receivedBytes()));
+        total.accept("response_bytes", sum(loop -> loop.writer().replySizes().sum()));
+        total.accept("watch_bytes", sum(loop -> loop.writer().notifiedBytes()));
+        listener.handshakes().emitHandshakes(counters::put);
+        total.accept("unsuccessful_handshake", closed.countOf(CloseReason.BAD_TLS));
+        counters.put("auth_failed_count", closed.countOf(CloseReason.AUTH_FAILED));
+        total.accept(
+                "connection_rejected",
+                closed.countOf(
+                        CloseReason.TOO_MANY,
+                        CloseReason.TOO_MANY_FROM_ADDRESS,
+                        CloseReason.TOO_FEW_DESCRIPTORS,
+                        CloseReason.TOO_MANY_HANDSHAKES));
+        listener.handshakes().emitThrottle(counters::put);
+        total.accept("sessionless_connections_expired", closed.countOf(CloseReason.SILENCE));
+        total.accept("large_requests_rejected", closed.countOf(CloseReason.TOO_LARGE_REQUESTS));
+        total.accept("request_throttle_wait_count", listener.requestThrottle().waits());
+        total.accept("throttled_ops", listener.requestThrottle().refusals());
+        counters.put("waiting_output_bytes", listener.unreadOutputBytes());
+        long all = closed.countOf(CloseReason.values());
+        total.accept("connection_drop_count", all);
+        total.accept("connections_closed", all);
+        for (CloseReason reason : CloseReason.values()) {
+            total.accept("connections_closed_" + reason.metric(), closed.countOf(reason));
+        }
+        return counters;
+    }
+
+    private long sum(ToLongFunction<ResponseDelivery> value) {
+        return loops.stream().mapToLong(value).sum();
+    }
+}

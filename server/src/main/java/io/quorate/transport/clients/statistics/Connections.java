@@ -1,0 +1,86 @@
+package io.quorate.transport.clients.statistics;
+
+import io.quorate.metrics.Distribution;
+import io.quorate.metrics.Sizes;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// A snapshot of the client connections and their statistics.
+///
+/// @param received packets since the start or the last reset, including closed connections; likewise `sent` and
+///     `latencies`
+/// @param latencies per operation that has occurred, in microseconds
+/// @param responses the reply sizes in the same period
+/// @param counters further client metrics by name, in display order: `Total`s, `Long`s, `Double`s, and
+///     `Distribution`s of sizes
+public record Connections(
+        List<Row> rows,
+        long received,
+        long sent,
+        int outstanding,
+        Map<OpCode, Distribution> latencies,
+        Sizes responses,
+        Map<String, Object> counters) {
+    public Connections {
+        rows = List.copyOf(rows);
+        latencies = Map.copyOf(latencies);
+        counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
+    }
+
+    private static final long MICROS_PER_MILLI = 1000;
+
+    /// The statistics before the client port is open.
+    public static final Connections NONE = new Connections(List.of(), 0, 0, 0, Map.of(), Sizes.NONE, Map.of());
+
+    /// Returns the latency over all operations.
+    public Latency latency() {
+        Distribution all = Distribution.of(latencies.values());
+        return new Latency(
+                all.min() / MICROS_PER_MILLI, all.average() / MICROS_PER_MILLI, all.max() / MICROS_PER_MILLI);
+    }
+
+    /// Returns the latency of either reads or writes, in microseconds.
+    public Distribution latency(boolean ofWrites) {
+        return Distribution.of(latencies.entrySet().stream()
+                .filter(entry -> isWrite(entry.getKey()) == ofWrites)
+                .map(Map.Entry::getValue)
+                .toList());
+    }
+
+    private static boolean isWrite(OpCode op) {
+        return op.kind() == OpCode.Kind.WRITE || op == OpCode.CREATE_SESSION;
+    }
+
+    public record Latency(long minMillis, double averageMillis, long maxMillis) {}
+
+    /// One connection.
+    ///
+    /// @param session `NONE` if the connection has no session
+    /// @param reading whether the server is reading its requests, that is, not throttling it
+    /// @param expiryMillis when its session expires if the client stays silent, in Unix time
+    /// @param lastOp null before the first request; the other `last...` values are then undefined
+    public record Row(
+            InetSocketAddress remote,
+            SessionId session,
+            int timeoutMillis,
+            boolean reading,
+            int outstanding,
+            long received,
+            long sent,
+            long establishedMillis,
+            long expiryMillis,
+            @Nullable OpCode lastOp,
+            int lastXid,
+            Zxid lastZxid,
+            long lastResponseMillis,
+            long lastLatencyMillis,
+            Latency latency,
+            boolean encrypted) {}
+}

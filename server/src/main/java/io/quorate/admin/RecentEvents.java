@@ -1,5 +1,6 @@
 package io.quorate.admin;
 
+import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
@@ -60,7 +61,7 @@ public final class RecentEvents {
 
     /// Records a step of an election.
     public void onElectionStep(Sentence sentence) {
-        add("election", sentence, fields(sentence));
+        add("election", sentence, new Fields().with(ConditionJson.template(sentence)));
     }
 
     /// Records the end of a hold of this server's clients.
@@ -106,16 +107,6 @@ public final class RecentEvents {
             items.removeFirst();
         }
         items.add(new Item(System.currentTimeMillis(), kind, sentence, values));
-    }
-
-    private static Fields fields(Sentence sentence) {
-        return new Fields()
-                .with("text", sentence.text())
-                .with(
-                        "values",
-                        sentence.values().stream()
-                                .map(value -> value instanceof Sentence inner ? fields(inner) : value.toString())
-                                .toList());
     }
 
     /// Returns the events, oldest first.

@@ -26,6 +26,7 @@ import io.quorate.runtime.failover.GracefulStop;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotEndpoints;
 import io.quorate.runtime.http.SnapshotRestorer;
+import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
@@ -119,7 +120,6 @@ final class ServerAssembly {
         Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, stats, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
         ReplicaLogger replicaLogger = new ReplicaLogger(
-                System::nanoTime,
                 measurements,
                 audit,
                 recentEvents,
@@ -193,8 +193,7 @@ final class ServerAssembly {
     private void watchFile(Consumer<ConfigReload> onReload) {
         if (config.file() != null) {
             ConfigFileWatcher file = new ConfigFileWatcher(config.file(), onReload);
-            shutdown.add(file::stop);
-            file.watch();
+            new BackgroundTimer("configuration", shutdown).repeat(ConfigFileWatcher.POLL_INTERVAL, file::poll);
         }
     }
 
@@ -243,9 +242,8 @@ final class ServerAssembly {
     private void startOracle(EventInbox inbox) {
         Path file = config.membership().oracle();
         if (file != null) {
-            OracleFile oracle = new OracleFile(file, inbox::postWithoutBlocking);
-            shutdown.add(oracle::stop);
-            oracle.pollEvery(Math.max(1, config.timing().tickMillis() / 2));
+            Duration halfATick = Duration.ofMillis(Math.max(1, config.timing().tickMillis() / 2));
+            new OracleFile(file, inbox::postWithoutBlocking).pollEvery(halfATick, shutdown);
         }
     }
 

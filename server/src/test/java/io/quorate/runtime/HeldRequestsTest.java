@@ -35,7 +35,7 @@ final class HeldRequestsTest {
 
     @Test
     void heldBytesAreLimitedAndReleased() throws Exception {
-        long limitBytes = TransportSettings.defaults().memory().largeRequests();
+        long limitBytes = TransportSettings.Memory.forThisHeap().largeRequests();
         // Every other request is large, and together they are half as much again as the limit.
         long clientCount = 3 * limitBytes / ((long) REQUESTS * LARGE_BYTES) + 1;
         ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();

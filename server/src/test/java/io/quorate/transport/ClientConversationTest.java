@@ -17,7 +17,6 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
-import io.quorate.transport.clients.ConnectionThrottle;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.clients.statistics.Connections;
 import java.util.Arrays;
@@ -30,7 +29,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void messagesArriveInOrder() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient client = connect();
         ConnectionId connection = open(client);
         listener.send(connection, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
@@ -47,7 +46,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void oneNotificationReachesAllItsWatchers() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient first = connect();
         RawClient second = connect();
         var notification = new ServerMessage.Notification(EventType.DATA_CHANGED, "/watched", new Zxid(9));
@@ -65,7 +64,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void closeDeliversAllEarlierMessages() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient client = connect();
         ConnectionId connection = open(client);
         // The client keeps sending, so the server has unread input when it closes.
@@ -86,7 +85,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void aRejectedSessionGetsItsReplyBeforeTheClose() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient client = connect();
         client.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING)));
         ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
@@ -103,7 +102,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void aDisconnectIsReportedOnce() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         ConnectionId connection;
         try (RawClient client = new RawClient(port)) {
             connection = open(client);
@@ -118,7 +117,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void closingTheListenerReportsEveryConnection() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient client = connect();
         RawClient silent = connect();
         ConnectionId connection = open(client);
@@ -133,7 +132,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void connectionsPerAddressAreLimited() throws Exception {
-        start(TransportSettings.defaults().withConnectionLimits(2, 0));
+        start(TestLimits.of("maxClientCnxns=2"));
         RawClient first = connect();
         RawClient second = connect();
         open(first);
@@ -151,7 +150,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void totalConnectionsAreLimited() throws Exception {
-        start(TransportSettings.defaults().withConnectionLimits(0, 1));
+        start(TestLimits.of("maxClientCnxns=0", "maxCnxns=1"));
         RawClient first = connect();
         open(first);
         try (RawClient second = new RawClient(port)) {
@@ -161,7 +160,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void aClientWithoutAHandshakeTimesOut() throws Exception {
-        start(TransportSettings.defaults().withSessionlessTimeoutMillis(50));
+        start(TestLimits.of("nio.sessionlessCnxnTimeout=50"));
         try (RawClient client = new RawClient(port)) {
             client.send("rue");
             assertThat(client.isClosedSilently()).isTrue();
@@ -171,7 +170,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void requestsBeyondTheLimitWaitUntilHalfAreAnswered() throws Exception {
-        start(TransportSettings.defaults().withOutstandingLimits(4, 1000));
+        start(TestLimits.perConnection(4));
         RawClient client = connect();
         RawClient other = connect();
         ConnectionId connection = open(client);
@@ -194,7 +193,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void whenTheServerIsFullEachConnectionStillHasOneRequest() throws Exception {
-        start(TransportSettings.defaults().withOutstandingLimits(1000, 1));
+        start(TestLimits.of("globalOutstandingLimit=1"));
         RawClient greedy = connect();
         RawClient modest = connect();
         ConnectionId connection = open(greedy);
@@ -212,7 +211,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void aSlowReaderIsClosed() throws Exception {
-        start(TransportSettings.defaults().withMaxOutputBytes(1 << 20));
+        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1L << 30, 1 << 20)));
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
             byte[] large = new byte[1 << 20];
@@ -229,7 +228,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void throttledConnectionsResumeWhenCapacityIsFree() throws Exception {
-        start(TransportSettings.defaults().withThrottle(2, 0));
+        start(TestLimits.of("request_throttle_max_requests=2"));
         RawClient first = connect();
         RawClient second = connect();
         RawClient third = connect();
@@ -255,7 +254,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void requestsThatWaitTooLongAreThrottledExceptPings() throws Exception {
-        start(TransportSettings.defaults().withThrottle(1, 1));
+        start(TestLimits.of("request_throttle_max_requests=1", "throttled_op_wait_time=1"));
         RawClient first = connect();
         RawClient second = connect();
         RawClient third = connect();
@@ -278,7 +277,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void largeRequestsWaitUntilThereIsRoomForThem() throws Exception {
-        start(TransportSettings.defaults().with(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
+        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
         RawClient first = connect();
         RawClient second = connect();
         ConnectionId one = open(first);
@@ -296,7 +295,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void queuedLargeRequestsKeepTheirReservationAfterADisconnect() throws Exception {
-        start(TransportSettings.defaults().with(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
+        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
         var taken = new CompletableFuture<Boolean>();
         mailbox.holdUntil(taken);
         byte[] large = RawClient.request(1, new Request.SetData("/a", new byte[200_000], -1));
@@ -316,7 +315,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void largeRequestsBeyondTheOperatorsLimitAreClosed() throws Exception {
-        start(TransportSettings.defaults().with(new TransportSettings.Large(1000, 3000)));
+        start(TestLimits.of("largeRequestThreshold=1000", "largeRequestMaxBytes=3000"));
         RawClient first = connect();
         RawClient second = connect();
         ConnectionId one = open(first);
@@ -337,9 +336,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void aHandshakeWithoutTokensIsRejected() throws Exception {
-        start(TransportSettings.defaults()
-                .with(new ConnectionThrottle.Settings(
-                        1, Integer.MAX_VALUE, 1, ConnectionThrottle.Blue.OFF, ConnectionThrottle.Weights.EQUAL)));
+        start(TestLimits.of("connection_throttle_tokens=1", "connection_throttle_fill_time=2000000000"));
         RawClient first = connect();
         RawClient second = connect();
         open(first);
@@ -352,7 +349,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void unreadRepliesOfAllClientsShareOneLimit() throws Exception {
-        start(TransportSettings.defaults().with(new TransportSettings.Memory(1L << 30, 4 << 20, 1 << 20)));
+        start(TestLimits.of(new TransportSettings.Memory(1L << 30, 4 << 20, 1 << 20)));
         try (RawClient first = new RawClient(port);
                 RawClient second = new RawClient(port);
                 RawClient reader = new RawClient(port)) {
@@ -373,7 +370,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void largerRepliesAllowFewerRequestsInFlight() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient client = connect();
         ConnectionId connection = open(client);
         client.send(RawClient.request(1, PING));
@@ -391,7 +388,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void tableShowsTheTraffic() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         RawClient client = connect();
         ConnectionId connection = open(client);
         client.send(RawClient.request(11, PING));

@@ -9,7 +9,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.FourLetterWords;
-import io.quorate.transport.clients.TransportSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -26,7 +25,7 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @BeforeEach
     void startListener() {
-        start(TransportSettings.defaults().withMaxFrameBytes(MAX_FRAME_BYTES), mailbox, (word, table) -> switch (word) {
+        start(TestLimits.of("jute.maxbuffer=" + MAX_FRAME_BYTES), mailbox, (word, table) -> switch (word) {
             case "ruok" -> "imok";
             case "stmk 306" -> "306";
             case "srvr" -> "Connections: " + table.rows().size() + "\n";
@@ -212,7 +211,7 @@ final class ClientFramingTest extends ClientPortFixture {
     @Test
     void busyPortIsReportedInOneSentence() throws IOException {
         InetSocketAddress taken = Loopback.at(port);
-        assertThatThrownBy(() -> listener.start(taken))
+        assertThatThrownBy(() -> listener.defaultPort().open(taken))
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for clients on ")
                 .hasMessageContaining(":" + port);
@@ -220,7 +219,7 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @Test
     void addressMayBeAName() throws Exception {
-        int named = listener.start(InetSocketAddress.createUnresolved("localhost", 0));
+        int named = listener.defaultPort().open(InetSocketAddress.createUnresolved("localhost", 0));
         try (RawClient client = new RawClient(named)) {
             client.send("ruok");
             assertThat(client.readToTheEnd()).isEqualTo("imok");
@@ -230,7 +229,7 @@ final class ClientFramingTest extends ClientPortFixture {
     @Test
     void unknownHostIsReportedInOneSentence() {
         InetSocketAddress unknown = InetSocketAddress.createUnresolved("no-such-host.invalid", 0);
-        assertThatThrownBy(() -> listener.start(unknown))
+        assertThatThrownBy(() -> listener.defaultPort().open(unknown))
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageContaining("no-such-host.invalid")
                 .hasMessageEndingWith("the name is not known.");

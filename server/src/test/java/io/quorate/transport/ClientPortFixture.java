@@ -15,6 +15,7 @@ import io.quorate.replica.Event;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.TransportSettings;
+import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,8 @@ public abstract class ClientPortFixture {
     }
 
     protected void start(TransportSettings settings, Inbox inbox, FourLetterWords words) {
-        listener = new ClientListener(loops, settings, inbox, words);
-        port = listener.start(Loopback.ANY_PORT);
+        listener = new ClientListener(loops, settings, Encryption.NONE, inbox, words);
+        port = listener.defaultPort().open(Loopback.ANY_PORT);
     }
 
     @AfterEach

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 final class ClientTurnsTest extends ClientPortFixture {
     private static final int CLIENTS = 5;
     private static final int REQUESTS = 4000;
-    private static final int MAX_IN_FLIGHT =
-            TransportSettings.defaults().requests().outstandingPerConnection();
+    private static final int MAX_IN_FLIGHT = TransportSettings.OUTSTANDING_PER_CONNECTION;
     private static final int WARM_UP_REQUESTS = 100;
 
     private final LinkedBlockingQueue<ConnectionId> senders = new LinkedBlockingQueue<>();
@@ -35,7 +34,7 @@ final class ClientTurnsTest extends ClientPortFixture {
 
     @BeforeEach
     void startListener() {
-        start(TransportSettings.defaults(), this::answer, (_, _) -> null);
+        start(TestLimits.of(), this::answer, (_, _) -> null);
     }
 
     /// Without turns, each client would fill its limit of outstanding requests before the next is read. A turn

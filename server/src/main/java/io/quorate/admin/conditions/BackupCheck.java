@@ -7,16 +7,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Whether the last backup is too old. It is silent if no backup is known: the operator may use other means.
-public final class BackupCheck implements ConditionCheck {
-    private final LongSupplier ageSeconds;
-    private final Supplier<Duration> maxAge;
-
-    /// @param ageSeconds negative if no backup is known
-    /// @param maxAge zero for no limit
-    public BackupCheck(LongSupplier ageSeconds, Supplier<Duration> maxAge) {
-        this.ageSeconds = ageSeconds;
-        this.maxAge = maxAge;
-    }
+///
+/// @param ageSeconds negative if no backup is known
+/// @param maxAge zero for no limit
+public record BackupCheck(LongSupplier ageSeconds, Supplier<Duration> maxAge) implements ConditionCheck {
 
     @Override
     public List<Condition> evaluate() {

@@ -53,7 +53,8 @@ public final class ConditionJson {
         return fields;
     }
 
-    private static Map<String, Object> template(Sentence sentence) {
+    /// The text and the values of a sentence, for translation.
+    public static Map<String, Object> template(Sentence sentence) {
         Map<String, Object> template = new LinkedHashMap<>();
         template.put("text", sentence.text());
         template.put(

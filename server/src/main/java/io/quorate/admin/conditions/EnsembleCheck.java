@@ -11,29 +11,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// Whether this server serves clients, and whether the other servers keep up.
-public final class EnsembleCheck implements ConditionCheck {
+///
+/// @param connectedPeers the servers with an open election connection
+public record EnsembleCheck(
+        ServerId self,
+        Supplier<Status> statuses,
+        Supplier<List<ServerId>> connectedPeers,
+        Supplier<List<LearnerConnection>> observers,
+        boolean hasOracle)
+        implements ConditionCheck {
     /// Observers acknowledge nothing, so only the data that wait for them show their lag.
     private static final long MAX_QUEUED_BYTES = 1 << 20;
-
-    private final ServerId self;
-    private final Supplier<Status> statuses;
-    private final Supplier<List<ServerId>> connectedPeers;
-    private final Supplier<List<LearnerConnection>> observers;
-    private final boolean hasOracle;
-
-    /// @param connectedPeers the servers with an open election connection
-    public EnsembleCheck(
-            ServerId self,
-            Supplier<Status> statuses,
-            Supplier<List<ServerId>> connectedPeers,
-            Supplier<List<LearnerConnection>> observers,
-            boolean hasOracle) {
-        this.self = self;
-        this.statuses = statuses;
-        this.connectedPeers = connectedPeers;
-        this.observers = observers;
-        this.hasOracle = hasOracle;
-    }
 
     @Override
     public List<Condition> evaluate() {

@@ -6,12 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Whether this server keeps committed writes that the ensemble has lost. It lasts until the files are removed.
-public final class LostWritesCheck implements ConditionCheck {
-    private final Supplier<@Nullable String> keptFiles;
-
-    public LostWritesCheck(Supplier<@Nullable String> keptFiles) {
-        this.keptFiles = keptFiles;
-    }
+public record LostWritesCheck(Supplier<@Nullable String> keptFiles) implements ConditionCheck {
 
     @Override
     public List<Condition> evaluate() {

@@ -7,12 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// Whether servers have lost their data, and whether the others can give it back.
-public final class RejoiningCheck implements ConditionCheck {
-    private final Supplier<Rejoining> state;
-
-    public RejoiningCheck(Supplier<Rejoining> state) {
-        this.state = state;
-    }
+public record RejoiningCheck(Supplier<Rejoining> state) implements ConditionCheck {
 
     @Override
     public List<Condition> evaluate() {

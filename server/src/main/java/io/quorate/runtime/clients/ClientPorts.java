@@ -132,21 +132,20 @@ public final class ClientPorts {
         }
     }
 
-    private static TransportSettings transportSettings(ServerConfig config) {
+    public static TransportSettings transportSettings(ServerConfig config) {
         ServerConfig.Clients clients = config.clients();
         ServerConfig.Throttling throttling = clients.throttling();
-        TransportSettings defaults = TransportSettings.defaults();
         return new TransportSettings(
                 new TransportSettings.Connections(
                         clients.maxPerAddress(), clients.maxConnections(), clients.handshakeTimeoutMillis()),
                 new TransportSettings.Requests(
                         clients.maxFrameBytes(),
-                        defaults.requests().outstandingPerConnection(),
+                        TransportSettings.OUTSTANDING_PER_CONNECTION,
                         outstandingLimit(config),
                         throttling.maxRequests(),
                         throttling.maxWaitMillis(),
                         new TransportSettings.Large(throttling.largeRequestBytes(), throttling.largeRequestsBytes())),
-                defaults.memory(),
+                TransportSettings.Memory.forThisHeap(),
                 connectionThrottle(throttling.connectionTokens()),
                 clients.backlog(),
                 clients.slowRequestMillis());

@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,16 +14,14 @@ import org.slf4j.LoggerFactory;
 /// Kubernetes swaps whole directories behind a symbolic link.
 public final class ConfigFileWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileWatcher.class);
-    private static final int POLL_INTERVAL_SECONDS = 5;
+    public static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final Path file;
     private final Consumer<ConfigReload> onReload;
     private final String start;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("configuration").daemon().factory());
     private String last;
 
-    /// @param onReload receives each valid change, on the watcher's thread
+    /// @param onReload receives each valid change, on the thread that polls
     public ConfigFileWatcher(Path file, Consumer<ConfigReload> onReload) {
         this.file = file;
         this.onReload = onReload;
@@ -37,16 +33,11 @@ public final class ConfigFileWatcher {
         last = start;
     }
 
-    public void watch() {
-        var unused = thread.scheduleWithFixedDelay(
-                this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
-    }
-
     private String text() throws IOException {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
-    void poll() {
+    public void poll() {
         try {
             String now = text();
             if (!now.equals(last)) {
@@ -69,9 +60,5 @@ public final class ConfigFileWatcher {
         if (!result.needRestart().isEmpty()) {
             LOG.warn("Changed in {}, effective after a restart: {}", file, result.needRestart());
         }
-    }
-
-    public void stop() {
-        thread.shutdownNow();
     }
 }

@@ -18,39 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of reloading a changed configuration file.
 ///
-/// @param config the effective configuration: new values for {@link #RELOADABLE} keys, start-up values for all others
+/// @param config the effective configuration: new values for reloadable keys, start-up values for all others
 /// @param changed the reloadable keys that differ from start-up, with their new values
 /// @param needRestart the other keys that differ from start-up
 /// @param warnings the warnings that the changes cause
 public record ConfigReload(
         ServerConfig config, SortedMap<String, String> changed, SortedSet<String> needRestart, List<String> warnings) {
-    /// Keys that take effect without a restart. `docs/configuration.md` has the same list.
-    static final Set<String> RELOADABLE = Set.of(
-            "maxClientCnxns",
-            "maxCnxns",
-            "nio.sessionlessCnxnTimeout",
-            "globalOutstandingLimit",
-            "request_throttle_max_requests",
-            "throttled_op_wait_time",
-            "largeRequestMaxBytes",
-            "connection_throttle_tokens",
-            "connection_throttle_fill_time",
-            "connection_throttle_fill_count",
-            "connection_throttle_freeze_time",
-            "connection_throttle_drop_increase",
-            "connection_throttle_drop_decrease",
-            "connection_throttle_decrease_ratio",
-            "connection_throttle_weight_enabled",
-            "connection_throttle_global_session_weight",
-            "connection_throttle_local_session_weight",
-            "connection_throttle_renew_session_weight",
-            "slowRequestMillis",
-            "fsync.warningthresholdms",
-            "certificateWarningDays",
-            "backupWarningHours",
-            "4lw.commands.whitelist",
-            "autopurge.purgeInterval",
-            "autopurge.snapRetainCount");
 
     /// Keys that a reconfiguration removes from the file.
     private static final Set<String> REMOVED_BY_RECONFIG = Set.of("peerType", "clientPort", "clientPortAddress");
@@ -78,7 +51,7 @@ public record ConfigReload(
         prefixed.addAll(PrefixedKeys.effectiveEntries(currentEntries, system).keySet());
         UnaryOperator<String> effectiveKey =
                 key -> prefixed.contains(KnownKeys.withoutPrefix(key)) ? KnownKeys.withoutPrefix(key) : key;
-        effective.keySet().removeIf(key -> RELOADABLE.contains(effectiveKey.apply(key)));
+        effective.keySet().removeIf(key -> KnownKeys.is(KnownKeys.Trait.RELOADABLE, effectiveKey.apply(key)));
         SortedMap<String, String> changed = new TreeMap<>();
         SortedSet<String> needRestart = new TreeSet<>();
         boolean hasChanges = false;
@@ -86,7 +59,7 @@ public record ConfigReload(
         keys.addAll(currentEntries.keySet());
         for (String key : keys) {
             String value = currentEntries.get(key);
-            boolean reloadable = RELOADABLE.contains(effectiveKey.apply(key));
+            boolean reloadable = KnownKeys.is(KnownKeys.Trait.RELOADABLE, effectiveKey.apply(key));
             if (reloadable && value != null) {
                 effective.put(key, value);
             }

@@ -78,7 +78,7 @@ public record ConfigText(
         List<String> warnings = new ArrayList<>();
         read.entries.forEach((key, value) -> {
             String effectiveValue = KnownKeys.stripsComments(key) ? TextDecoder.stripQuotesAndComment(value) : value;
-            if (KnownKeys.isVerbatim(key)) {
+            if (KnownKeys.is(KnownKeys.Trait.VERBATIM, key)) {
                 effectiveValue = verbatim.entries.getOrDefault(key, "");
             }
             if (!effectiveValue.equals(value) && !DIRECTORIES.contains(key)) {

@@ -116,7 +116,7 @@ final class ConfigValues {
         if (value == null) {
             value = system.getProperty(KnownKeys.PREFIX + key);
         }
-        if (value == null && KnownKeys.hasNoPrefix(key)) {
+        if (value == null && KnownKeys.is(KnownKeys.Trait.NO_PREFIX, key)) {
             value = system.getProperty(key);
         }
         return value == null || value.isBlank() ? null : value.trim();

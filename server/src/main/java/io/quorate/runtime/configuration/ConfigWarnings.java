@@ -85,7 +85,7 @@ final class ConfigWarnings {
                 // The value is omitted: it may be a password.
                 values.warn(ConfigWarningKind.HARMLESS, name + " is not supported yet and has no effect.");
             }
-        } else if (KnownKeys.isWithoutEffect(key)) {
+        } else if (KnownKeys.is(KnownKeys.Trait.WITHOUT_EFFECT, key)) {
             ignoredKeys.add(name);
         } else if (key.startsWith(CLIENT_KEY_STORE_PREFIX)) {
             values.warn(

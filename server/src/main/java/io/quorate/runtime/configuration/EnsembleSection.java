@@ -18,31 +18,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the `server.N` lines and myid, and decides whether the server is standalone or part of an ensemble.
-final class EnsembleSection {
+record EnsembleSection(
+        ConfigValues values,
+        EnsembleConfig ensemble,
+        EnsembleConfig lastSeen,
+        boolean ensembleOfOneAllowed,
+        @Nullable Path rewritten) {
     private static final int CONNECT_TIMEOUT_MILLIS = 5000;
     private static final int BIND_TRIES = 3;
 
     /// ZooKeeper puts the id into the top byte of session ids.
     private static final long MAX_SAFE_ID = 255;
-
-    private final ConfigValues values;
-    private final EnsembleConfig ensemble;
-    private final EnsembleConfig lastSeen;
-    private final boolean ensembleOfOneAllowed;
-    private final @Nullable Path rewritten;
-
-    private EnsembleSection(
-            ConfigValues values,
-            EnsembleConfig ensemble,
-            EnsembleConfig lastSeen,
-            boolean ensembleOfOneAllowed,
-            @Nullable Path rewritten) {
-        this.values = values;
-        this.ensemble = ensemble;
-        this.lastSeen = lastSeen;
-        this.ensembleOfOneAllowed = ensembleOfOneAllowed;
-        this.rewritten = rewritten;
-    }
 
     /// @param file the configuration file; null if there is none
     static EnsembleSection read(ConfigValues values, Map<String, String> entries, @Nullable Path file)

@@ -15,12 +15,6 @@ public final class InvalidConfigException extends Exception {
         super(lines.getMessage(), lines);
     }
 
-    /// For an unsupported key that must not be ignored, because it affects security or the quorum.
-    static InvalidConfigException unsupported(String key, String value, String feature) {
-        return new InvalidConfigException(key + "=" + value + " requires " + feature + ", which is not supported yet;"
-                + " remove the key to start the server");
-    }
-
     /// @param expected completes the sentence "expected ..."
     static InvalidConfigException badValue(String key, String value, String expected) {
         return new InvalidConfigException(key + "=" + value + " cannot be used: expected " + expected);

@@ -62,7 +62,10 @@ final class ThrottlingSection {
     }
 
     private void warnAboutIgnored() {
-        warnAboutIgnored("request_throttle_stall_time", "throttled requests continue as soon as there is capacity.");
+        if (values.property("request_throttle_stall_time") != null) {
+            values.warn("request_throttle_stall_time has no effect: throttled requests continue as soon as there is"
+                    + " capacity.");
+        }
         if (!values.propertyFlag("request_throttle_drop_stale", true)) {
             values.warn("request_throttle_drop_stale=false has no effect: throttled requests are always dropped when"
                     + " their connection closes.");
@@ -73,12 +76,6 @@ final class ThrottlingSection {
         if (values.propertyFlag("request_stale_latency_check", false)) {
             values.warn("request_stale_latency_check=true has no effect: a request is answered or its connection"
                     + " closed; throttled_op_wait_time limits how long it may wait.");
-        }
-    }
-
-    private void warnAboutIgnored(String key, String reason) {
-        if (values.property(key) != null) {
-            values.warn(key + " has no effect: " + reason);
         }
     }
 }

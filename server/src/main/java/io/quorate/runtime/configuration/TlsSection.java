@@ -124,8 +124,9 @@ final class TlsSection {
                     + "keyStore.location to name the file with this server's certificate and key");
         }
         if (values.property(prefix + "context.supplier.class") != null) {
-            throw InvalidConfigException.unsupported(
-                    prefix + "context.supplier.class", "...", "a class for Apache ZooKeeper");
+            // This key affects security, so it must not be ignored.
+            throw new InvalidConfigException(prefix + "context.supplier.class=... requires a class for Apache"
+                    + " ZooKeeper, which is not supported yet; remove the key to start the server");
         }
         KeyFile trusted = file("trustStore");
         return new TlsSettings(

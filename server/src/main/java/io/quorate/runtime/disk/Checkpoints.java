@@ -14,30 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Lets a background thread run work on the storage thread and the snapshot thread, and wait for it. A checkpoint is a
 /// roll of the log, followed by a snapshot that covers all rolled files.
-final class Checkpoints {
+///
+/// @param committed returns null while this server does not know that its tree is committed
+record Checkpoints(
+        Maintenance maintenance, Executor storageThread, SnapshotThread snapshots, Supplier<@Nullable Tree> committed) {
     private static final long POLL_MILLIS = 10;
     private static final int MAX_POLLS = 500;
     private static final long STORAGE_TIMEOUT_SECONDS = 30;
 
-    private final Maintenance maintenance;
-    private final Executor storageThread;
-    private final SnapshotThread snapshots;
-    private final Supplier<@Nullable Tree> committed;
-
     interface Work<T> {
         T run(Maintenance.Roll roll, Tree committed) throws IOException;
-    }
-
-    /// @param committed returns null while this server does not know that its tree is committed
-    Checkpoints(
-            Maintenance maintenance,
-            Executor storageThread,
-            SnapshotThread snapshots,
-            Supplier<@Nullable Tree> committed) {
-        this.maintenance = maintenance;
-        this.storageThread = storageThread;
-        this.snapshots = snapshots;
-        this.committed = committed;
     }
 
     /// Rolls the log, waits until the rolled txns are committed, and runs `work` on the snapshot thread.

@@ -54,8 +54,7 @@ public final class Startup {
             directory.checkCompleteness();
         }
         long began = System.nanoTime();
-        TimedRecovery recovery =
-                new TimedRecovery(new TreeRecovery(config.znodes().ttlForms()));
+        TreeRecovery recovery = new TreeRecovery(config.znodes().ttlForms());
         Recovered recovered = StorageWork.recover(directory, recovery, mayHeal());
         long tookNanos = System.nanoTime() - began;
         recovery.report(measurements);

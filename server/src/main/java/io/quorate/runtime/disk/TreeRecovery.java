@@ -1,5 +1,7 @@
 package io.quorate.runtime.disk;
 
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -18,6 +20,9 @@ public final class TreeRecovery implements TreeLoader<Tree> {
     private final TreeDraft draft = new TreeDraft();
     private long draftBytes;
     private TreeBuilder builder;
+    private long snapshotBeganNanos = System.nanoTime();
+    private long logBeganNanos = snapshotBeganNanos;
+    private long txns;
 
     public TreeRecovery(TtlForms forms) {
         this.forms = forms;
@@ -26,13 +31,16 @@ public final class TreeRecovery implements TreeLoader<Tree> {
 
     @Override
     public SnapshotSink begin() {
+        snapshotBeganNanos = System.nanoTime();
         builder = new TreeBuilder(forms);
         return builder;
     }
 
     @Override
     public Tree build(Zxid zxid) {
-        return builder.build(zxid);
+        Tree built = builder.build(zxid);
+        logBeganNanos = System.nanoTime();
+        return built;
     }
 
     @Override
@@ -42,6 +50,7 @@ public final class TreeRecovery implements TreeLoader<Tree> {
 
     @Override
     public Tree apply(Tree state, LoggedTxn txn) {
+        txns++;
         draftBytes += txn.encoded().length;
         if (draftBytes > MAX_DRAFT_BYTES) {
             draft.seal();
@@ -54,5 +63,12 @@ public final class TreeRecovery implements TreeLoader<Tree> {
     public Tree finish(Tree state) {
         draft.close();
         return state.seal();
+    }
+
+    /// Records how long the snapshot and the log took. Call it right after recovery.
+    void report(Measurements measurements) {
+        measurements.recordDuration(Metric.STARTUP_SNAP_LOAD_TIME, logBeganNanos - snapshotBeganNanos);
+        measurements.recordDuration(Metric.STARTUP_TXNS_LOAD_TIME, System.nanoTime() - logBeganNanos);
+        measurements.add(Metric.STARTUP_TXNS_LOADED, txns);
     }
 }

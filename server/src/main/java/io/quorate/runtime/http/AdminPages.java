@@ -1,12 +1,14 @@
 package io.quorate.runtime.http;
 
 import io.quorate.admin.Fields;
-import io.quorate.admin.ServerStats;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -24,25 +26,23 @@ final class AdminPages implements WebHandler {
     private final Prometheus prometheus;
     private final List<ConsolePages> pages;
     private final SnapshotEndpoints snapshots;
-    private final ShedConnectionsCommand shed;
-    private final LeaderChangeCommand leaderChange;
+    private final LiveServerStats stats;
+    private final HttpAuthorizer authorizer;
     private final CanStopPage canStop;
 
     AdminPages(
-            ServerConfig.Admin admin,
-            ServerStats stats,
+            ServerConfig config,
+            LiveServerStats stats,
             Prometheus prometheus,
             List<ConsolePages> pages,
-            SnapshotEndpoints snapshots,
-            ShedConnectionsCommand shed,
-            LeaderChangeCommand leaderChange) {
+            SnapshotEndpoints snapshots) {
         this.pages = pages;
         this.snapshots = snapshots;
-        this.shed = shed;
-        this.leaderChange = leaderChange;
+        this.stats = stats;
+        this.authorizer = new HttpAuthorizer(config.auth());
         this.canStop = new CanStopPage(stats);
-        this.commandsPath = admin.commandsPath();
-        this.guard = new BrowserGuard(admin);
+        this.commandsPath = config.admin().commandsPath();
+        this.guard = new BrowserGuard(config.admin());
         this.commands = new Commands(stats);
         this.health = new Health(stats);
         this.prometheus = prometheus;
@@ -82,15 +82,10 @@ final class AdminPages implements WebHandler {
     }
 
     private WebResponse command(String name, WebRequest request) {
-        if (SnapshotEndpoints.handles(name)) {
-            String method = SnapshotEndpoints.method(name);
-            return request.method().equals(method) ? snapshots.answer(name, request) : notAllowed(method);
-        }
-        if (ShedConnectionsCommand.handles(name)) {
-            return request.method().equals("POST") ? shed.answer(request) : notAllowed("POST");
-        }
-        if (name.equals(LeaderChangeCommand.NAME)) {
-            return request.method().equals("POST") ? leaderChange.answer(request) : notAllowed("POST");
+        for (ProtectedCommand command : ProtectedCommand.values()) {
+            if (name.equals(command.primaryName()) || name.equals(command.alias)) {
+                return request.method().equals(command.method) ? command(command, request) : notAllowed(command.method);
+            }
         }
         List<String> allowed = commands.isChange(name) ? List.of("GET", "HEAD", "POST") : List.of("GET", "HEAD");
         if (!allowed.contains(request.method())) {
@@ -102,27 +97,43 @@ final class AdminPages implements WebHandler {
             }
             return WebResponse.text(200, JSON, commands.answer(name, request.parameters()));
         } catch (CommandRejectedException e) {
-            return AuthorizedCommands.json(e.status(), name, new Fields(), e.getMessage(), Map.of());
+            return Commands.reply(e.status(), name, new Fields(), e.getMessage(), Map.of());
+        }
+    }
+
+    private WebResponse command(ProtectedCommand command, WebRequest request) {
+        if (command == ProtectedCommand.RESTORE) {
+            snapshots.awaitLeader();
+        }
+        try {
+            Tree tree = stats.tree();
+            if (tree == null) {
+                throw new CommandRejectedException(503, "This ZooKeeper instance is not currently serving requests");
+            }
+            // No cross-site check is needed: browsers send `Authorization` to another site only after a CORS preflight.
+            guard.check(request, false);
+            Znode root = tree.find("/");
+            authorizer.check(request, root == null ? List.of() : root.acl());
+            return switch (command) {
+                case SNAPSHOT -> snapshots.snapshot(request, tree);
+                case RESTORE -> snapshots.restore(request);
+                case SHED_CONNECTIONS -> ShedConnectionsCommand.answer(request, stats);
+                case LEADER_CHANGE -> LeaderChangeCommand.answer(request, stats);
+            };
+        } catch (CommandRejectedException e) {
+            return Commands.reply(e.status(), command.primaryName(), new Fields(), e.getMessage(), Map.of());
+        } catch (InterruptedException ignored) {
+            Thread.currentThread().interrupt();
+            return Commands.reply(503, command.primaryName(), new Fields(), "The server is stopping.", Map.of());
         }
     }
 
     private String index() {
         StringBuilder page = new StringBuilder();
         Stream<String> names = Stream.concat(
-                commands.names().stream(),
-                Stream.of(
-                        SnapshotEndpoints.RESTORE,
-                        SnapshotEndpoints.SNAPSHOT,
-                        ShedConnectionsCommand.NAME,
-                        LeaderChangeCommand.NAME));
+                commands.names().stream(), Stream.of(ProtectedCommand.values()).map(ProtectedCommand::primaryName));
         for (String name : names.sorted().toList()) {
-            page.append("<a href=\"")
-                    .append(commandsPath)
-                    .append('/')
-                    .append(name)
-                    .append("\">")
-                    .append(name)
-                    .append("</a>\n<br/>\n");
+            page.append("<a href=\"%s/%s\">%s</a>\n<br/>\n".formatted(commandsPath, name, name));
         }
         return page.toString();
     }

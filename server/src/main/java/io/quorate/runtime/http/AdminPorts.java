@@ -6,6 +6,7 @@ import io.quorate.admin.metrics.Prometheus;
 import io.quorate.admin.metrics.QuantileWindow;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
+import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.PortUnavailableException;
@@ -15,9 +16,6 @@ import io.quorate.transport.web.WebPort;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +45,9 @@ public final class AdminPorts {
         if (!admin.enabled() && admin.metrics().isEmpty()) {
             return;
         }
-        QuantileWindow window = ports.startWindow(stats);
+        QuantileWindow window = new QuantileWindow(stats);
+        // Scrapes may come at any interval, or not at all.
+        new BackgroundTimer("quantiles", shutdown).repeat(QuantileWindow.STEP, window::advance);
         if (admin.enabled()) {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
@@ -55,14 +55,8 @@ public final class AdminPorts {
                     .map(found -> found.get().open(stats, recentEvents, stats::clientAddress, config))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
-            WebHandler adminPages = new LazyHandler(() -> new AdminPages(
-                    admin,
-                    stats,
-                    new Prometheus(stats, window, true),
-                    pages,
-                    snapshots,
-                    new ShedConnectionsCommand(config, stats),
-                    new LeaderChangeCommand(config, stats)));
+            WebHandler adminPages = new LazyHandler(
+                    () -> new AdminPages(config, stats, new Prometheus(stats, window, true), pages, snapshots));
             ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",
@@ -83,25 +77,6 @@ public final class AdminPorts {
                     metrics.port(),
                     stats.certificates().watch(Port.METRICS, encryption(metrics.tls())),
                     page);
-        }
-    }
-
-    /// A timer advances the window, because scrapes may come at any interval or not at all.
-    private QuantileWindow startWindow(LiveServerStats stats) {
-        QuantileWindow window = new QuantileWindow(stats);
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("quantiles").factory());
-        shutdown.add(timer::shutdownNow);
-        long stepMillis = QuantileWindow.STEP.toMillis();
-        var unused = timer.scheduleWithFixedDelay(() -> advance(window), stepMillis, stepMillis, TimeUnit.MILLISECONDS);
-        return window;
-    }
-
-    private static void advance(QuantileWindow window) {
-        try {
-            window.advance();
-        } catch (RuntimeException e) { // the timer would stop silently
-            LOG.warn("Cannot advance the time window of the quantiles for Prometheus", e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
 import io.quorate.admin.ServerStats;
+import io.quorate.transport.web.WebResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,5 +114,14 @@ final class Commands {
         return serves || command.isAlwaysAnswered()
                 ? command.handler().apply(parameters)
                 : SessionAndWatchFields.notServing();
+    }
+
+    static WebResponse reply(
+            int status, String command, Fields fields, @Nullable String error, Map<String, String> headers) {
+        return WebResponse.text(
+                status,
+                "application/json",
+                headers,
+                Json.of(fields.with("command", command).with("error", error)));
     }
 }

@@ -13,29 +13,6 @@ import java.util.List;
 ///
 /// As in ZooKeeper, the schemes are `digest user:password`, `ip`, and `x509` for the TLS client certificate.
 final class HttpAuthorizer {
-    /// The result, with ZooKeeper's status and message.
-    enum Verdict {
-        AUTHORIZED(200, ""),
-        NO_CREDENTIALS(401, "Auth info is missing for the command"),
-        NOT_AUTHENTICATED(401, "Not authenticated"),
-        NOT_AUTHORIZED(403, "Not authorized");
-
-        private final int status;
-        private final String message;
-
-        Verdict(int status, String message) {
-            this.status = status;
-            this.message = message;
-        }
-
-        int status() {
-            return status;
-        }
-
-        String message() {
-            return message;
-        }
-    }
 
     private static final List<Integer> ALL_PERMISSIONS =
             List.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN);
@@ -47,19 +24,20 @@ final class HttpAuthorizer {
     }
 
     /// @param acl the ACL of the znode that guards the command
-    Verdict authorize(WebRequest request, List<Acl> acl) {
+    /// @throws CommandRejectedException with ZooKeeper's status and message
+    void check(WebRequest request, List<Acl> acl) throws CommandRejectedException {
         String header = request.header("authorization");
         if (header == null) {
-            return Verdict.NO_CREDENTIALS;
+            throw new CommandRejectedException(401, "Auth info is missing for the command");
         }
         List<Identity> identities = identities(header.strip().split("\\s+", -1), request);
         if (identities.isEmpty()) {
-            return Verdict.NOT_AUTHENTICATED;
+            throw new CommandRejectedException(401, "Not authenticated");
         }
         // Check each permission separately: a combined mask would match if any one of them is granted.
-        return ALL_PERMISSIONS.stream().allMatch(permission -> settings.allows(acl, permission, identities))
-                ? Verdict.AUTHORIZED
-                : Verdict.NOT_AUTHORIZED;
+        if (!ALL_PERMISSIONS.stream().allMatch(permission -> settings.allows(acl, permission, identities))) {
+            throw new CommandRejectedException(403, "Not authorized");
+        }
     }
 
     private List<Identity> identities(String[] words, WebRequest request) {

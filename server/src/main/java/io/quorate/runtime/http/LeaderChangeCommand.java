@@ -2,7 +2,6 @@ package io.quorate.runtime.http;
 
 import io.quorate.admin.Fields;
 import io.quorate.model.ServerId;
-import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.failover.LeaderChanges;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebRequest;
@@ -15,37 +14,28 @@ import org.slf4j.LoggerFactory;
 final class LeaderChangeCommand {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderChangeCommand.class);
 
-    static final String NAME = "leader_change";
+    private LeaderChangeCommand() {}
 
-    private final LiveServerStats stats;
-    private final AuthorizedCommands authorized;
-
-    LeaderChangeCommand(ServerConfig config, LiveServerStats stats) {
-        this.stats = stats;
-        this.authorized = new AuthorizedCommands(config, stats);
-    }
-
-    WebResponse answer(WebRequest request) {
-        return authorized.answer(NAME, request, ignored -> {
-            ServerId wanted = ServerParameter.read(request, stats.status().config());
-            if (wanted == null) {
-                throw new CommandRejectedException(400, "Name the new leader: add ?server=ID to the URL.");
+    static WebResponse answer(WebRequest request, LiveServerStats stats)
+            throws CommandRejectedException, InterruptedException {
+        ServerId wanted = ServerParameter.read(request, stats.status().config());
+        if (wanted == null) {
+            throw new CommandRejectedException(400, "Name the new leader: add ?server=ID to the URL.");
+        }
+        LOG.info(
+                "An operator at {} asks for server {} as the leader",
+                request.from().getHostAddress(),
+                wanted);
+        return switch (stats.leaderChanges().changeTo(wanted)) {
+            case LeaderChanges.Changed(ServerId previous) -> {
+                Fields fields =
+                        new Fields().with("leader_id", wanted.value()).with("previous_leader_id", previous.value());
+                yield ProtectedCommand.LEADER_CHANGE.succeeded(fields, Map.of());
             }
-            LOG.info(
-                    "An operator at {} asks for server {} as the leader",
-                    request.from().getHostAddress(),
-                    wanted);
-            return switch (stats.leaderChanges().changeTo(wanted)) {
-                case LeaderChanges.Changed(ServerId previous) -> {
-                    Fields fields =
-                            new Fields().with("leader_id", wanted.value()).with("previous_leader_id", previous.value());
-                    yield AuthorizedCommands.json(200, NAME, fields, null, Map.of());
-                }
-                case LeaderChanges.Refused(String reason) ->
-                    throw new CommandRejectedException(409, "Cannot change the leader: " + reason + ".");
-                case LeaderChanges.Unknown(String reason) ->
-                    throw new CommandRejectedException(503, "The leader is not known: " + reason + ".");
-            };
-        });
+            case LeaderChanges.Refused(String reason) ->
+                throw new CommandRejectedException(409, "Cannot change the leader: " + reason + ".");
+            case LeaderChanges.Unknown(String reason) ->
+                throw new CommandRejectedException(503, "The leader is not known: " + reason + ".");
+        };
     }
 }

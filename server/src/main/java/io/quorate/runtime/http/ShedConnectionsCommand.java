@@ -2,13 +2,11 @@ package io.quorate.runtime.http;
 
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
-import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,32 +15,18 @@ import org.slf4j.LoggerFactory;
 final class ShedConnectionsCommand {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Clients");
 
-    static final String NAME = "shed_connections";
-    static final Set<String> NAMES = Set.of(NAME, "shed");
     private static final String FIELD = "percentage";
     private static final int ALL = 100;
     private static final int MAX_BODY_BYTES = 4096;
 
-    private final LiveServerStats stats;
-    private final AuthorizedCommands authorized;
+    private ShedConnectionsCommand() {}
 
-    ShedConnectionsCommand(ServerConfig config, LiveServerStats stats) {
-        this.stats = stats;
-        this.authorized = new AuthorizedCommands(config, stats);
-    }
-
-    static boolean handles(String name) {
-        return NAMES.contains(name);
-    }
-
-    WebResponse answer(WebRequest request) {
-        return authorized.answer(NAME, request, ignored -> {
-            int percentage = percentage(request);
-            int shed = stats.shedConnections(percentage);
-            LOG.info("Closed {} client connections: an operator requested {} % of them", shed, percentage);
-            Fields fields = new Fields().with("connections_shed", shed).with("percentage_requested", percentage);
-            return AuthorizedCommands.json(200, NAME, fields, null, Map.of());
-        });
+    static WebResponse answer(WebRequest request, LiveServerStats stats) throws CommandRejectedException {
+        int percentage = percentage(request);
+        int shed = stats.shedConnections(percentage);
+        LOG.info("Closed {} client connections: an operator requested {} % of them", shed, percentage);
+        Fields fields = new Fields().with("connections_shed", shed).with("percentage_requested", percentage);
+        return ProtectedCommand.SHED_CONNECTIONS.succeeded(fields, Map.of());
     }
 
     /// A fraction is ignored, as in ZooKeeper.

@@ -31,11 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Snapshot");
 
-    static final String SNAPSHOT = "snapshot";
-    static final String RESTORE = "restore";
-    static final Map<String, String> NAMES =
-            Map.of(SNAPSHOT, SNAPSHOT, "snap", SNAPSHOT, RESTORE, RESTORE, "rest", RESTORE);
-
     /// Disk space to leave free for the log, which keeps growing.
     private static final long RESERVE_BYTES = 64L << 20;
 
@@ -45,7 +40,6 @@ public final class SnapshotEndpoints {
     private final EnsembleRestore ensemble;
     private final Measurements measurements;
     private final Runnable onDownloaded;
-    private final AuthorizedCommands authorized;
     private final CommandRateLimit snapshotRateLimit;
     private final CommandRateLimit restoreRateLimit;
 
@@ -57,28 +51,14 @@ public final class SnapshotEndpoints {
         this.ensemble = new EnsembleRestore(config, stats, restorer);
         this.measurements = stats.measurements();
         this.onDownloaded = stats::onBackupTaken;
-        this.authorized = new AuthorizedCommands(config, stats);
         this.snapshotRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
         this.restoreRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
     }
 
-    /// Whether `name` is the primary name or an alias of one of the two commands.
-    static boolean handles(String name) {
-        return NAMES.containsKey(name);
-    }
-
-    /// Returns the HTTP method that the command requires.
-    static String method(String name) {
-        return RESTORE.equals(NAMES.get(name)) ? "POST" : "GET";
-    }
-
-    WebResponse answer(String name, WebRequest request) {
-        String command = NAMES.getOrDefault(name, name);
-        if (command.equals(RESTORE) && !config.membership().standalone()) {
+    void awaitLeader() {
+        if (!config.membership().standalone()) {
             ensemble.awaitLeader();
         }
-        return authorized.answer(
-                command, request, tree -> command.equals(RESTORE) ? restore(request) : snapshot(request, tree));
     }
 
     private void checkSettings(boolean enabled, String key) throws CommandRejectedException {
@@ -114,7 +94,7 @@ public final class SnapshotEndpoints {
 
     // ---- snapshot
 
-    private WebResponse snapshot(WebRequest request, Tree tree) throws CommandRejectedException, InterruptedException {
+    WebResponse snapshot(WebRequest request, Tree tree) throws CommandRejectedException, InterruptedException {
         checkSettings(config.admin().snapshots().mayTake(), "admin.snapshot.enabled");
         checkRateLimit(snapshotRateLimit, Metric.SNAPSHOT_RATE_LIMITED_COUNT);
         checkFreeSpace(tree);
@@ -139,7 +119,7 @@ public final class SnapshotEndpoints {
             });
         }
         close(export);
-        return AuthorizedCommands.json(200, SNAPSHOT, new Fields(), null, headers);
+        return ProtectedCommand.SNAPSHOT.succeeded(new Fields(), headers);
     }
 
     private static void close(SnapshotExport export) {
@@ -152,7 +132,7 @@ public final class SnapshotEndpoints {
 
     // ---- restore
 
-    private WebResponse restore(WebRequest request) throws CommandRejectedException, InterruptedException {
+    WebResponse restore(WebRequest request) throws CommandRejectedException, InterruptedException {
         checkSettings(config.admin().snapshots().mayRestore(), "admin.restore.enabled");
         boolean forced = request.parameters().getOrDefault("force", "false").equalsIgnoreCase("true");
         checkRateLimit(restoreRateLimit, Metric.RESTORE_RATE_LIMITED_COUNT);
@@ -171,8 +151,8 @@ public final class SnapshotEndpoints {
                                 : "The snapshot was not restored: " + restored.failure() + ".");
             }
             measurements.recordDuration(Metric.RESTORE_TIME, System.nanoTime() - began);
-            return AuthorizedCommands.json(
-                    200, RESTORE, new Fields().with("last_zxid", restored.zxid().value()), null, Map.of());
+            return ProtectedCommand.RESTORE.succeeded(
+                    new Fields().with("last_zxid", restored.zxid().value()), Map.of());
         } catch (CommandRejectedException e) {
             measurements.count(Metric.RESTORE_ERROR_COUNT);
             throw e;

@@ -81,11 +81,9 @@ final class TokenAuthenticator implements WebHandler {
         if (TokenForm.isFor(request)) {
             return TokenForm.answer(request, file.toAbsolutePath().toString());
         }
-        byte[] message = ("This page requires the token in " + file.toAbsolutePath()
-                        + " on the server: send the header 'Authorization: Bearer TOKEN', or add ?token=TOKEN.\n")
-                .getBytes(StandardCharsets.UTF_8);
-        return new WebResponse(
-                401, "text/plain; charset=utf-8", Map.of("www-authenticate", "Bearer"), out -> out.write(message));
+        String message = "This page requires the token in " + file.toAbsolutePath()
+                + " on the server: send the header 'Authorization: Bearer TOKEN', or add ?token=TOKEN.\n";
+        return WebResponse.text(401, "text/plain", Map.of("www-authenticate", "Bearer"), message);
     }
 
     private boolean hasToken(WebRequest request) {

@@ -2,7 +2,6 @@ package io.quorate.runtime.http;
 
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /// The HTML form that asks browser users for the token.
@@ -56,15 +55,15 @@ final class TokenForm {
                         wrong ? "This token is wrong." : "",
                         "The token is on the server, in",
                         escaped(file));
-        return new WebResponse(
+        return WebResponse.text(
                 401,
-                "text/html; charset=utf-8",
+                "text/html",
                 Map.of(
                         "www-authenticate", "Bearer",
                         "cache-control", "no-store",
                         "content-security-policy",
                                 "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'"),
-                out -> out.write(page.getBytes(StandardCharsets.UTF_8)));
+                page);
     }
 
     private static String escaped(String text) {

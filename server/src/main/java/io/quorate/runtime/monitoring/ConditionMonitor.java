@@ -15,14 +15,13 @@ import io.quorate.admin.conditions.LostWritesCheck;
 import io.quorate.admin.conditions.RejoiningCheck;
 import io.quorate.admin.conditions.Severity;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class ConditionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Conditions");
 
-    private static final int SAMPLE_SECONDS = 5;
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final LiveServerStats stats;
     private final Set<String> logged = new HashSet<>();
@@ -48,14 +48,12 @@ public final class ConditionMonitor {
             RecentEvents events,
             Supplier<@Nullable String> lostWrites,
             ShutdownSequence shutdown) {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("conditions").factory());
-        shutdown.add(timer::shutdownNow);
+        BackgroundTimer timer = new BackgroundTimer("conditions", shutdown);
         for (ConditionCheck check : checks(stats, events, lostWrites)) {
             stats.conditionTracker().add(check);
-            repeat(timer, SAMPLE_SECONDS, () -> check.sample(System.nanoTime()));
+            timer.repeat(SECOND, SAMPLE_INTERVAL, () -> check.sample(System.nanoTime()));
         }
-        repeat(timer, 1, new ConditionMonitor(stats)::logChanges);
+        timer.repeat(SECOND, new ConditionMonitor(stats)::logChanges);
     }
 
     private static List<ConditionCheck> checks(
@@ -83,18 +81,6 @@ public final class ConditionMonitor {
                 new ClientCheck(new LiveClients(stats), System.nanoTime()),
                 new FlushCheck(stats.measurements(), System.nanoTime()),
                 new DigestMismatchCheck(stats.measurements()));
-    }
-
-    private static void repeat(ScheduledExecutorService timer, int seconds, Runnable work) {
-        Runnable guarded = () -> {
-            try {
-                work.run();
-            } catch (RuntimeException e) {
-                // The timer would stop silently.
-                LOG.warn("Cannot evaluate the conditions", e);
-            }
-        };
-        var unused = timer.scheduleWithFixedDelay(guarded, 1, seconds, TimeUnit.SECONDS);
     }
 
     private void logChanges() {

@@ -5,33 +5,15 @@ import io.quorate.metrics.MergedPathStats;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Periodically logs the most read and most written paths.
-final class HotPathLog {
+/// Logs the most read and most written paths.
+record HotPathLog(ServerConfig.PathReports settings, ServerStats stats) {
     private static final Logger LOG = LoggerFactory.getLogger(HotPathLog.class);
 
-    private final ServerConfig.PathReports settings;
-    private final ServerStats stats;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("path-report").factory());
-
-    HotPathLog(ServerConfig.PathReports settings, ServerStats stats) {
-        this.settings = settings;
-        this.stats = stats;
-    }
-
-    void start() {
-        var unused = scheduler.scheduleWithFixedDelay(
-                this::logReport, settings.firstMinutes(), settings.everyMinutes(), TimeUnit.MINUTES);
-    }
-
-    private void logReport() {
+    void logReport() {
         LOG.info("Most read paths, per second: {}", text(stats.reads()));
         LOG.info("Most written paths, per second: {}", text(stats.writes()));
     }
@@ -43,9 +25,5 @@ final class HotPathLog {
                 : hottest.stream()
                         .map(hot -> String.format(Locale.ROOT, "%s %.1f", hot.path(), hot.perSecond()))
                         .collect(Collectors.joining(", "));
-    }
-
-    void stop() {
-        scheduler.shutdownNow();
     }
 }

@@ -11,12 +11,7 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
 /// The clients of a running server.
-final class LiveClients implements ClientCheck.Clients {
-    private final LiveServerStats stats;
-
-    LiveClients(LiveServerStats stats) {
-        this.stats = stats;
-    }
+record LiveClients(LiveServerStats stats) implements ClientCheck.Clients {
 
     @Override
     public long requests() {

@@ -3,28 +3,21 @@ package io.quorate.runtime.monitoring;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.jmx.Beans;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.tracing.Traces;
 import io.quorate.transport.clients.ClientListener;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Starts the JMX beans and the optional monitors: JVM pauses, hot paths and traces.
-public final class Monitors {
+///
+/// @param shutdown receives everything that must be stopped
+public record Monitors(ServerConfig config, LiveServerStats stats, ShutdownSequence shutdown) {
     private static final Logger LOG = LoggerFactory.getLogger(Monitors.class);
-
-    private final ServerConfig config;
-    private final LiveServerStats stats;
-    private final ShutdownSequence shutdown;
-
-    /// @param shutdown receives everything that must be stopped
-    public Monitors(ServerConfig config, LiveServerStats stats, ShutdownSequence shutdown) {
-        this.config = config;
-        this.stats = stats;
-        this.shutdown = shutdown;
-    }
 
     public void start(ClientListener clients) {
         registerBeans();
@@ -53,8 +46,11 @@ public final class Monitors {
         ServerConfig.PathReports wanted = config.monitoring().pathReports();
         if (wanted != null) {
             HotPathLog report = new HotPathLog(wanted, stats);
-            shutdown.add(report::stop);
-            report.start();
+            new BackgroundTimer("path-report", shutdown)
+                    .repeat(
+                            Duration.ofMinutes(wanted.firstMinutes()),
+                            Duration.ofMinutes(wanted.everyMinutes()),
+                            report::logReport);
         }
     }
 

@@ -14,9 +14,9 @@ import io.quorate.transport.LogRateLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +29,11 @@ public final class ReplicaLogger {
 
     private static final int LINES_PER_SECOND = 20;
 
-    private final LongSupplier nanoClock;
-    private final LogRateLimit expiries = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
-    private final LogRateLimit deletions = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
-    private final LogRateLimit quotas = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
-    private final LogRateLimit warnings = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
-    private final LogRateLimit electionSteps = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LimitedLog expiries = new LimitedLog(LOG::info, "Expired {} more sessions");
+    private final LimitedLog deletions = new LimitedLog(LOG::info, "... and {} more candidates");
+    private final LimitedLog quotas = new LimitedLog(LOG::warn, "... and {} more exceeded quotas");
+    private final LimitedLog warnings = new LimitedLog(LOG::warn, "... and {} more warnings");
+    private final LimitedLog electionSteps = new LimitedLog(LOG::info, "... and {} more lines like these");
     private final Measurements measurements;
     private final @Nullable AuditLog audit;
     private final RecentEvents recentEvents;
@@ -47,7 +46,6 @@ public final class ReplicaLogger {
     /// @param audit null if the audit log is disabled
     /// @param cannotRejoin makes the failure that ends the server, given the voters without data
     public ReplicaLogger(
-            LongSupplier nanoClock,
             Measurements measurements,
             @Nullable AuditLog audit,
             RecentEvents recentEvents,
@@ -61,7 +59,6 @@ public final class ReplicaLogger {
         this.onRestored = onRestored;
         this.onHandOverRefused = onHandOverRefused;
         this.audit = audit;
-        this.nanoClock = nanoClock;
         this.measurements = measurements;
     }
 
@@ -77,8 +74,7 @@ public final class ReplicaLogger {
             case Effect.Reconfigured(var config) ->
                 LOG.info("The configuration is now {}", config.text().replace('\n', ' '));
             case Effect.ElectionProgress(Sentence sentence) -> {
-                if (electionSteps.allows(
-                        nanoClock.getAsLong(), count -> LOG.info("... and {} more lines like these", count))) {
+                if (electionSteps.allows()) {
                     ELECTION.info("{}", sentence);
                     recentEvents.onElectionStep(sentence);
                 }
@@ -87,37 +83,27 @@ public final class ReplicaLogger {
                 LOG.info("Server {} is synchronized up to {} ({})", learner, zxid, syncMode);
             case Effect.SessionExpired(var session, int timeoutMillis) -> {
                 measurements.count(Metric.STALE_SESSIONS_EXPIRED);
-                if (expiries.allows(nanoClock.getAsLong(), count -> LOG.info("Expired {} more sessions", count))) {
-                    LOG.info("Expiring session {}, timeout of {}ms exceeded", session, timeoutMillis);
-                }
+                expiries.log("Expiring session {}, timeout of {}ms exceeded", session, timeoutMillis);
             }
             case Effect.LocalSessionExpired(var session) -> {
                 measurements.count(Metric.STALE_SESSIONS_EXPIRED);
-                if (expiries.allows(nanoClock.getAsLong(), count -> LOG.info("Expired {} more sessions", count))) {
-                    LOG.info("Expired local session {}", session);
-                }
+                expiries.log("Expired local session {}", session);
             }
             case Effect.TxnTooLarge(var session, int limitBytes, var limitedBy) -> {
                 measurements.count(Metric.TXNS_TOO_LARGE);
-                if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
-                    LOG.warn(
-                            "Rejected a write of session {}: its txn would exceed {} bytes, the limit of server {}"
-                                    + " (jute.maxbuffer plus jute.maxbuffer.extrasize). Start every server"
-                                    + " with the same -Djute.maxbuffer",
-                            session,
-                            limitBytes,
-                            limitedBy);
-                }
+                warnings.log(
+                        "Rejected a write of session {}: its txn would exceed {} bytes, the limit of server {}"
+                                + " (jute.maxbuffer plus jute.maxbuffer.extrasize). Start every server"
+                                + " with the same -Djute.maxbuffer",
+                        session,
+                        limitBytes,
+                        limitedBy);
             }
             case Effect.DeletingContainer(String path) -> {
-                if (deletions.allows(nanoClock.getAsLong(), count -> LOG.info("... and {} more candidates", count))) {
-                    LOG.info("Attempting to delete candidate container: {}", path);
-                }
+                deletions.log("Attempting to delete candidate container: {}", path);
             }
             case Effect.QuotaExceeded(String message) -> {
-                if (quotas.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more exceeded quotas", count))) {
-                    LOG.warn("{}", message);
-                }
+                quotas.log("{}", message);
             }
             case Effect.QuotaRejected(String path) ->
                 measurements.quotaRejections().add(path);
@@ -131,9 +117,7 @@ public final class ReplicaLogger {
             }
             case Effect.DigestMismatch(var zxid) -> {
                 measurements.count(Metric.DIGEST_MISMATCHES_COUNT);
-                if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
-                    LOG.warn("Digests are not matching: after txn {}, the tree differs from the leader's", zxid);
-                }
+                warnings.log("Digests are not matching: after txn {}, the tree differs from the leader's", zxid);
             }
             case Effect.HandOverRefused(String reason) -> {
                 LOG.info("No handover of the leadership: {}", reason);
@@ -145,9 +129,7 @@ public final class ReplicaLogger {
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);
             case Effect.Warning(String message) -> {
-                if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
-                    LOG.warn("{}", message);
-                }
+                warnings.log("{}", message);
             }
         }
     }
@@ -168,5 +150,22 @@ public final class ReplicaLogger {
 
     private AuditLog audit() {
         return Invariant.requireNonNull(audit, "got an audit report, but the audit log is disabled");
+    }
+
+    /// One kind of lines that clients can cause at will.
+    private record LimitedLog(BiConsumer<String, Object[]> sink, String summary, LogRateLimit limit) {
+        LimitedLog(BiConsumer<String, Object[]> sink, String summary) {
+            this(sink, summary, new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1)));
+        }
+
+        boolean allows() {
+            return limit.allows(System.nanoTime(), count -> sink.accept(summary, new Object[] {count}));
+        }
+
+        void log(String format, Object... arguments) {
+            if (allows()) {
+                sink.accept(format, arguments);
+            }
+        }
     }
 }

@@ -1,13 +1,13 @@
 package io.quorate.runtime.peers;
 
 import io.quorate.replica.Event;
+import io.quorate.runtime.lifecycle.BackgroundTimer;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +21,6 @@ public final class OracleFile {
 
     private final Path file;
     private final Consumer<Event> listener;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("oracle").factory());
     private boolean readable = true;
 
     /// @param listener receives each result; must not block
@@ -32,9 +30,9 @@ public final class OracleFile {
     }
 
     /// Reads the file once before it returns, so that the replica has a result before its first decision.
-    public void pollEvery(long millis) {
+    public void pollEvery(Duration interval, ShutdownSequence shutdown) {
         poll();
-        var unused = thread.scheduleWithFixedDelay(this::poll, millis, millis, TimeUnit.MILLISECONDS);
+        new BackgroundTimer("oracle", shutdown).repeat(interval, this::poll);
     }
 
     private void poll() {
@@ -57,9 +55,5 @@ public final class OracleFile {
             readable = false;
             return false;
         }
-    }
-
-    public void stop() {
-        thread.shutdownNow();
     }
 }

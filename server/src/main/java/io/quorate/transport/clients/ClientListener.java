@@ -80,10 +80,6 @@ public final class ClientListener implements AutoCloseable {
     private final ClientCounters counters = new ClientCounters(this, deliveries.values());
 
     /// @param loops must outlive the listener
-    public ClientListener(SocketLoops loops, TransportSettings settings, Inbox inbox, FourLetterWords words) {
-        this(loops, settings, Encryption.NONE, inbox, words);
-    }
-
     /// @param encryption the TLS mode of the default port
     public ClientListener(
             SocketLoops loops, TransportSettings settings, Encryption encryption, Inbox inbox, FourLetterWords words) {
@@ -108,13 +104,6 @@ public final class ClientListener implements AutoCloseable {
         slowRequests.setLimit(next.slowMillis());
         settings = next;
         requestThrottle.setLimits(next.requests());
-    }
-
-    /// Listens on one more address and returns the bound port, which is useful if the address has port 0.
-    ///
-    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
-    public int start(InetSocketAddress address) {
-        return defaultPort.open(address);
     }
 
     public ListeningPort defaultPort() {

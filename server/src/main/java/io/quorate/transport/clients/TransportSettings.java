@@ -39,9 +39,7 @@ public record TransportSettings(
     ///
     /// @param thresholdBytes longer requests count as large (`largeRequestThreshold`); -1: none do
     /// @param maxBytes the maximum total size of large requests (`largeRequestMaxBytes`)
-    public record Large(int thresholdBytes, long maxBytes) {
-        public static final Large NONE = new Large(-1, 100 << 20);
-    }
+    public record Large(int thresholdBytes, long maxBytes) {}
 
     /// The memory that clients may use on this server, in bytes.
     ///
@@ -56,8 +54,8 @@ public record TransportSettings(
         /// writes of all servers add up.
         private static final int REQUEST_SHARE = 32;
 
-        /// The limits for a given heap size.
-        static Memory of(long heapBytes) {
+        public static Memory forThisHeap() {
+            long heapBytes = Runtime.getRuntime().maxMemory();
             return new Memory(Math.min(MAX_PER_CONNECTION, heapBytes / 4), heapBytes / 4, heapBytes / REQUEST_SHARE);
         }
     }
@@ -66,86 +64,5 @@ public record TransportSettings(
     /// requests in flight each, and here a request costs little more than its bytes.
     public static final int DEFAULT_OUTSTANDING = 16 * 1024;
 
-    private static final int DEFAULT_SLOW_MILLIS = 1000;
-
-    /// ZooKeeper's defaults, except where it has no such limit or a poor one.
-    public static TransportSettings defaults() {
-        return new TransportSettings(
-                new Connections(60, 0, 10_000),
-                new Requests(0xfffff, 1000, DEFAULT_OUTSTANDING, 0, 0, Large.NONE),
-                Memory.of(Runtime.getRuntime().maxMemory()),
-                ConnectionThrottle.Settings.OFF,
-                -1,
-                DEFAULT_SLOW_MILLIS);
-    }
-
-    public TransportSettings with(Connections other) {
-        return new TransportSettings(other, requests, memory, connectionThrottle, backlog, slowMillis);
-    }
-
-    public TransportSettings with(Requests other) {
-        return new TransportSettings(connections, other, memory, connectionThrottle, backlog, slowMillis);
-    }
-
-    public TransportSettings with(Memory other) {
-        return new TransportSettings(connections, requests, other, connectionThrottle, backlog, slowMillis);
-    }
-
-    public TransportSettings with(ConnectionThrottle.Settings other) {
-        return new TransportSettings(connections, requests, memory, other, backlog, slowMillis);
-    }
-
-    public TransportSettings withMaxFrameBytes(int bytes) {
-        return with(new Requests(
-                bytes,
-                requests.outstandingPerConnection(),
-                requests.outstanding(),
-                requests.throttle(),
-                requests.maxWaitMillis(),
-                requests.large()));
-    }
-
-    /// Sets the connection limits; 0 means no limit.
-    public TransportSettings withConnectionLimits(int perAddress, int total) {
-        return with(new Connections(perAddress, total, connections.sessionlessTimeoutMillis()));
-    }
-
-    public TransportSettings withOutstandingLimits(int perConnection, int total) {
-        return with(new Requests(
-                requests.maxFrameBytes(),
-                perConnection,
-                total,
-                requests.throttle(),
-                requests.maxWaitMillis(),
-                requests.large()));
-    }
-
-    /// @param max the maximum unanswered requests in total; 0 means no limit
-    public TransportSettings withThrottle(int max, int maxWaitMillis) {
-        return with(new Requests(
-                requests.maxFrameBytes(),
-                requests.outstandingPerConnection(),
-                requests.outstanding(),
-                max,
-                maxWaitMillis,
-                requests.large()));
-    }
-
-    public TransportSettings with(Large other) {
-        return with(new Requests(
-                requests.maxFrameBytes(),
-                requests.outstandingPerConnection(),
-                requests.outstanding(),
-                requests.throttle(),
-                requests.maxWaitMillis(),
-                other));
-    }
-
-    public TransportSettings withMaxOutputBytes(long bytes) {
-        return with(new Memory(bytes, memory.output(), memory.largeRequests()));
-    }
-
-    public TransportSettings withSessionlessTimeoutMillis(int millis) {
-        return with(new Connections(connections.perAddress(), connections.total(), millis));
-    }
+    public static final int OUTSTANDING_PER_CONNECTION = 1000;
 }

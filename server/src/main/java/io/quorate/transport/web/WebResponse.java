@@ -18,7 +18,11 @@ public record WebResponse(int status, String type, Map<String, String> headers, 
     }
 
     public static WebResponse text(int status, String type, String text) {
+        return text(status, type, Map.of(), text);
+    }
+
+    public static WebResponse text(int status, String type, Map<String, String> headers, String text) {
         return new WebResponse(
-                status, type + "; charset=utf-8", Map.of(), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+                status, type + "; charset=utf-8", headers, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

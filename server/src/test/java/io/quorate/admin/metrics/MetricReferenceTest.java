@@ -7,9 +7,10 @@ import io.quorate.metrics.Total;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.reference.ReferencePage;
 import io.quorate.transport.SocketLoops;
+import io.quorate.transport.TestLimits;
 import io.quorate.transport.clients.ClientListener;
-import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.tls.Encryption;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class MetricReferenceTest {
     private static Connections idle() {
         try (SocketLoops loops = new SocketLoops(1)) {
-            return new ClientListener(loops, TransportSettings.defaults(), _ -> {}, (_, _) -> null).table();
+            return new ClientListener(loops, TestLimits.of(), Encryption.NONE, _ -> {}, (_, _) -> null).table();
         }
     }
 

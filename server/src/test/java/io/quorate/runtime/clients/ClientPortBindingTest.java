@@ -7,9 +7,9 @@ import io.quorate.harness.Eventually;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.loop.EventInbox;
 import io.quorate.transport.SocketLoops;
+import io.quorate.transport.TestLimits;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.ListeningPort;
-import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -23,8 +23,8 @@ final class ClientPortBindingTest {
         try (SocketLoops loops = new SocketLoops(1);
                 ClientListener one = listener(loops, "one");
                 ClientListener two = listener(loops, "two")) {
-            int first = one.start(Loopback.vacant());
-            int second = two.start(Loopback.vacant());
+            int first = one.defaultPort().open(Loopback.vacant());
+            int second = two.defaultPort().open(Loopback.vacant());
             EnsembleConfig exchanged =
                     ConfigLines.parse("server.1=127.0.0.1:1:2;127.0.0.1:%d\nserver.2=127.0.0.1:3:4;127.0.0.1:%d"
                             .formatted(second, first));
@@ -40,7 +40,7 @@ final class ClientPortBindingTest {
     void portRemovedFromTheServerLineIsClosed() throws Exception {
         try (SocketLoops loops = new SocketLoops(1);
                 ClientListener clients = listener(loops, "both")) {
-            int usual = clients.start(Loopback.vacant());
+            int usual = clients.defaultPort().open(Loopback.vacant());
             ListeningPort other = clients.port(Encryption.NONE);
             int secure = other.open(Loopback.vacant());
             var binding = new ClientPortBinding(
@@ -67,7 +67,7 @@ final class ClientPortBindingTest {
     }
 
     private static ClientListener listener(SocketLoops loops, String name) {
-        return new ClientListener(loops, TransportSettings.defaults(), new EventInbox(), (_, _) -> name);
+        return new ClientListener(loops, TestLimits.of(), Encryption.NONE, new EventInbox(), (_, _) -> name);
     }
 
     private static void awaitAnswer(int port, String expected) {

@@ -23,18 +23,18 @@ class AuthSectionTest {
     private static final String ENSEMBLE = ZOOKEEPER_PROVIDERS + "EnsembleAuthenticationProvider";
     private static final String DIGEST = ZOOKEEPER_PROVIDERS + "DigestAuthenticationProvider";
 
-    private static AuthSettings read(String... pairs) throws InvalidConfigException {
-        return AuthSection.read(TestConfigs.values(pairs), false);
+    private static AuthSettings read(String... lines) throws InvalidConfigException {
+        return AuthSection.read(TestConfigs.values(lines), false);
     }
 
-    private static List<String> warnings(String... pairs) throws InvalidConfigException {
-        ConfigValues values = TestConfigs.values(pairs);
+    private static List<String> warnings(String... lines) throws InvalidConfigException {
+        ConfigValues values = TestConfigs.values(lines);
         AuthSettings _ = AuthSection.read(values, false);
         return values.warnings();
     }
 
-    private static AbstractStringAssert<?> assertThatError(String... pairs) {
-        return assertThatThrownBy(() -> read(pairs))
+    private static AbstractStringAssert<?> assertThatError(String... lines) {
+        return assertThatThrownBy(() -> read(lines))
                 .isInstanceOf(InvalidConfigException.class)
                 .message();
     }
@@ -55,20 +55,20 @@ class AuthSectionTest {
 
     @Test
     void theDigestSchemeFollowsItsKeys() throws Exception {
-        AuthSettings settings = read(
-                "DigestAuthenticationProvider.digestAlg", "SHA-256", "DigestAuthenticationProvider.superDigest", "a:b");
+        AuthSettings settings =
+                read("DigestAuthenticationProvider.digestAlg=SHA-256", "DigestAuthenticationProvider.superDigest=a:b");
 
         assertThat(settings.schemes().named("digest")).isEqualTo(new DigestScheme("SHA-256", "a:b"));
     }
 
     @Test
     void theDigestSchemeCanBeSwitchedOffAndOnAgain() throws Exception {
-        String off = "DigestAuthenticationProvider.enabled";
+        String off = "DigestAuthenticationProvider.enabled=false";
 
-        assertThat(read(off, "false").schemes().named("digest")).isNull();
-        assertThat(read(off, "false", "authProvider.1", DIGEST).schemes().named("digest"))
+        assertThat(read(off).schemes().named("digest")).isNull();
+        assertThat(read(off, "authProvider.1=" + DIGEST).schemes().named("digest"))
                 .isNotNull();
-        assertThat(warnings(off, "false", "DigestAuthenticationProvider.superDigest", "a:b"))
+        assertThat(warnings(off, "DigestAuthenticationProvider.superDigest=a:b"))
                 .containsExactly("DigestAuthenticationProvider.superDigest has no effect with"
                         + " DigestAuthenticationProvider.enabled=false.");
     }
@@ -76,17 +76,13 @@ class AuthSectionTest {
     @Test
     void zooKeeperProviderNamesSelectBuiltInSchemes() throws Exception {
         AuthSettings settings = read(
-                "authProvider.1",
-                ENSEMBLE,
-                "authProvider.2",
-                ZOOKEEPER_PROVIDERS + "IPAuthenticationProvider",
-                "authProvider.3",
-                DIGEST,
-                "ensembleAuthName",
-                "blue, azure");
+                "authProvider.1=" + ENSEMBLE,
+                "authProvider.2=" + ZOOKEEPER_PROVIDERS + "IPAuthenticationProvider",
+                "authProvider.3=" + DIGEST,
+                "ensembleAuthName=blue, azure");
 
         assertThat(settings.schemes().named("ensemble")).isEqualTo(new EnsembleScheme(Set.of("blue", "azure")));
-        assertThat(warnings("ensembleAuthName", "blue")).hasSize(1);
+        assertThat(warnings("ensembleAuthName=blue")).hasSize(1);
     }
 
     @Test
@@ -107,18 +103,19 @@ class AuthSectionTest {
 
     @Test
     void aclKeysAreReadAndSkipAclWarns() throws Exception {
-        assertThat(read("skipACL", "yes").skipAcl()).isTrue();
-        assertThat(read("skipACL", "true").skipAcl()).isFalse();
-        assertThat(read("enableEagerACLCheck", "true").eager()).isTrue();
-        assertThat(warnings("skipACL", "yes")).hasSize(1);
+        assertThat(read("skipACL=yes").skipAcl()).isTrue();
+        assertThat(read("skipACL=true").skipAcl()).isFalse();
+        assertThat(read("enableEagerACLCheck=true").eager()).isTrue();
+        assertThat(warnings("skipACL=yes")).hasSize(1);
     }
 
     // ---- custom schemes
 
     @Test
     void customSchemeIsLoaded() throws Exception {
-        Scheme scheme =
-                read("authProvider.mine", StampScheme.class.getName()).schemes().named("stamp");
+        Scheme scheme = read("authProvider.mine=" + StampScheme.class.getName())
+                .schemes()
+                .named("stamp");
 
         assertThat(Objects.requireNonNull(scheme).authenticate("eve#".getBytes(UTF_8), ""))
                 .isEqualTo(new Authentication.Accepted(List.of(new Identity("stamp", "eve"))));
@@ -140,9 +137,9 @@ class AuthSectionTest {
     /// As in ZooKeeper, a client that relies on the missing scheme gets no access.
     @Test
     void invalidSchemeIsSkippedWithAWarning() throws Exception {
-        assertThat(read("authProvider.x", "com.example.Lost").schemes().named("digest"))
+        assertThat(read("authProvider.x=com.example.Lost").schemes().named("digest"))
                 .isNotNull();
-        assertThat(warnings("authProvider.x", "com.example.Lost"))
+        assertThat(warnings("authProvider.x=com.example.Lost"))
                 .containsExactly("authProvider.x=com.example.Lost cannot be used: expected a class on the class path:"
                         + " put its jar into lib/, or name it in CLASSPATH. The server starts without this scheme.");
         assertThat(warning("java.lang.Object"))
@@ -153,7 +150,8 @@ class AuthSectionTest {
         assertThat(warning(ZOOKEEPER_PROVIDERS + "KeyAuthenticationProvider"))
                 .contains("one of ZooKeeper's schemes ip, digest, sasl");
         assertThat(warnings(
-                        "authProvider.1", StampScheme.class.getName(), "authProvider.2", StampScheme.class.getName()))
+                        "authProvider.1=" + StampScheme.class.getName(),
+                        "authProvider.2=" + StampScheme.class.getName()))
                 .singleElement()
                 .asString()
                 .contains("a unique scheme name instead of \"stamp\"");
@@ -161,38 +159,35 @@ class AuthSectionTest {
 
     @Test
     void unknownDigestAlgorithmDisablesTheScheme() throws Exception {
-        String[] unknown = {"DigestAuthenticationProvider.digestAlg", "SHA9"};
+        String[] unknown = {"DigestAuthenticationProvider.digestAlg=SHA9"};
         assertThat(read(unknown).schemes().named("digest")).isNull();
         assertThat(warnings(unknown)).singleElement().asString().contains("such as SHA1, SHA-256 or SHA3-256");
     }
 
     private static String warning(String name) throws InvalidConfigException {
-        return warnings("authProvider.x", name).getFirst();
+        return warnings("authProvider.x=" + name).getFirst();
     }
 
     @Test
     void saslIdentitiesNeedTheSaslProvider() throws Exception {
         assertThat(read().takesSasl()).isFalse();
         AuthSettings settings = read(
-                "authProvider.1",
-                ZOOKEEPER_PROVIDERS + "SASLAuthenticationProvider",
-                "superUser",
-                "root",
-                "superUser.2",
-                "toor");
+                "authProvider.1=" + ZOOKEEPER_PROVIDERS + "SASLAuthenticationProvider",
+                "superUser=root",
+                "superUser.2=toor");
         assertThat(settings.identitiesOfUser("toor")).containsExactly(new Identity("sasl", "toor"), Identity.SUPER);
         assertThat(settings.identitiesOfUser("alice")).containsExactly(new Identity("sasl", "alice"));
-        assertThat(read("sessionRequireClientSASLAuth", "true").required()).containsExactly("sasl");
+        assertThat(read("sessionRequireClientSASLAuth=true").required()).containsExactly("sasl");
     }
 
     @Test
     void x509IsEnabledWithTlsOrItsProvider() throws Exception {
         assertThat(read().schemes().named("x509")).isNull();
-        assertThat(read("authProvider.x", ZOOKEEPER_PROVIDERS + "X509AuthenticationProvider")
+        assertThat(read("authProvider.x=" + ZOOKEEPER_PROVIDERS + "X509AuthenticationProvider")
                         .schemes()
                         .named("x509"))
                 .isNotNull();
-        assertThat(read("secureClientPort", "2281", "X509AuthenticationProvider.superUser", "CN=root")
+        assertThat(read("secureClientPort=2281", "X509AuthenticationProvider.superUser=CN=root")
                         .identitiesOf("CN=root"))
                 .containsExactly(new Identity("x509", "CN=root"), Identity.SUPER);
     }
@@ -202,39 +197,31 @@ class AuthSectionTest {
     @Test
     void listedSchemesAreRequired() throws Exception {
         AuthSettings settings = read(
-                "enforce.auth.enabled",
-                "true",
-                "enforce.auth.schemes",
-                "digest, ensemble,",
-                "authProvider.1",
-                ENSEMBLE);
+                "enforce.auth.enabled=true", "enforce.auth.schemes=digest, ensemble,", "authProvider.1=" + ENSEMBLE);
 
         assertThat(settings.required()).containsExactlyInAnyOrder("digest", "ensemble");
     }
 
     @Test
     void unavailableRequiredSchemePreventsTheStart() {
-        assertThatError("enforce.auth.enabled", "true")
+        assertThatError("enforce.auth.enabled=true")
                 .isEqualTo("enforce.auth.enabled=true requires clients to authenticate: set"
                         + " enforce.auth.schemes to a scheme, such as digest");
-        assertThatError("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,sasl")
+        assertThatError("enforce.auth.enabled=true", "enforce.auth.schemes=digest,sasl")
                 .startsWith("enforce.auth.schemes=sasl cannot be used");
         assertThatError(
-                        "enforce.auth.enabled",
-                        "true",
-                        "enforce.auth.schemes",
-                        "digest",
-                        "DigestAuthenticationProvider.enabled",
-                        "false")
+                        "enforce.auth.enabled=true",
+                        "enforce.auth.schemes=digest",
+                        "DigestAuthenticationProvider.enabled=false")
                 .startsWith("enforce.auth.schemes=digest cannot be used");
     }
 
     @Test
     void ineffectiveRequiredSchemesCauseAWarning() throws Exception {
-        assertThat(read("enforce.auth.schemes", "digest").required()).isEmpty();
-        assertThat(warnings("enforce.auth.schemes", "digest"))
+        assertThat(read("enforce.auth.schemes=digest").required()).isEmpty();
+        assertThat(warnings("enforce.auth.schemes=digest"))
                 .containsExactly("enforce.auth.schemes has no effect without enforce.auth.enabled=true.");
-        assertThat(warnings("enforce.auth.enabled", "true", "enforce.auth.schemes", "ip"))
+        assertThat(warnings("enforce.auth.enabled=true", "enforce.auth.schemes=ip"))
                 .containsExactly(
                         "enforce.auth.schemes includes ip, which every client satisfies: no client is rejected.");
     }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +22,6 @@ final class ConfigFileWatcherTest {
     void start() throws IOException {
         write("");
         file = new ConfigFileWatcher(directory.resolve("zoo.cfg"), revisions::add);
-    }
-
-    @AfterEach
-    void stop() {
-        file.stop();
     }
 
     private void write(String lines) throws IOException {

@@ -73,6 +73,6 @@ final class ConfigReloadTest {
                 .results()
                 .flatMap(row -> List.of(row.group(1).replace("`", "").split(", ")).stream())
                 .toList();
-        assertThat(named).containsExactlyInAnyOrderElementsOf(ConfigReload.RELOADABLE);
+        assertThat(named).containsExactlyInAnyOrderElementsOf(KnownKeys.with(KnownKeys.Trait.RELOADABLE));
     }
 }

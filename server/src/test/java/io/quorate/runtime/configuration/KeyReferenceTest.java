@@ -61,14 +61,14 @@ final class KeyReferenceTest {
 
     @Test
     void pageHasEveryKey() throws IOException {
-        Set<String> implemented = new HashSet<>(KnownKeys.implemented());
+        Set<String> implemented = new HashSet<>(KnownKeys.with(KnownKeys.Trait.IMPLEMENTED));
         KnownKeys.IMPLEMENTED_PREFIXES.forEach(prefix -> implemented.add(prefix + "NAME"));
         implemented.addAll(List.of("server.N", "group.N", "weight.N"));
 
         ReferencePage page = new ReferencePage("keys.md");
         page.updateTables("key", withoutCells(implemented));
-        page.updateTables("ignored key", withoutCells(KnownKeys.WITHOUT_EFFECT));
-        page.updateLastParagraph(KnownKeys.NOT_YET_SUPPORTED);
+        page.updateTables("ignored key", withoutCells(KnownKeys.with(KnownKeys.Trait.WITHOUT_EFFECT)));
+        page.updateLastParagraph(KnownKeys.with(KnownKeys.Trait.NOT_YET_SUPPORTED));
         page.verify();
     }
 

@@ -1,14 +1,14 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.model.ServerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/// Configurations from text or from pairs of keys and values.
+/// Configurations from lines of a zoo.cfg.
 public final class TestConfigs {
     private TestConfigs() {}
 
@@ -22,11 +22,21 @@ public final class TestConfigs {
         return Files.writeString(directory.resolve("zoo.cfg"), "dataDir=" + directory + "\n" + lines);
     }
 
-    static ConfigValues values(String... pairs) {
-        Map<String, String> file = new HashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            file.put(pairs[i], pairs[i + 1]);
+    /// Uses no files.
+    public static ServerConfig standalone(String... lines) {
+        try {
+            return ConfigReader.of(
+                    new ServerId(1), entries("dataDir=/data", String.join("\n", lines)), new Properties());
+        } catch (InvalidConfigException e) {
+            throw new AssertionError(e);
         }
-        return new ConfigValues(file, new Properties());
+    }
+
+    static ConfigValues values(String... lines) throws InvalidConfigException {
+        return new ConfigValues(entries(lines), new Properties());
+    }
+
+    private static Map<String, String> entries(String... lines) throws InvalidConfigException {
+        return ConfigText.parse(String.join("\n", lines)).entries();
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.transport.tls.KeyFile;
 import io.quorate.transport.tls.TlsSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,16 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsSectionTest {
-    private static ClientTls ofClients(String... pairs) throws InvalidConfigException {
-        String[] all = Arrays.copyOf(pairs, pairs.length + 2);
-        all[pairs.length] = "secureClientPort";
-        all[pairs.length + 1] = "2281";
-        return Objects.requireNonNull(TlsSection.ofClients(TestConfigs.values(all), new ClientAddress(null, 2281)));
+    private static ClientTls ofClients(String... lines) throws InvalidConfigException {
+        ConfigValues values = TestConfigs.values("secureClientPort=2281", String.join("\n", lines));
+        return Objects.requireNonNull(TlsSection.ofClients(values, new ClientAddress(null, 2281)));
     }
 
-    private static void assertRefused(String sentence, String... pairs) {
+    private static void assertRefused(String sentence, String... lines) {
         assertThatExceptionOfType(InvalidConfigException.class)
-                .isThrownBy(() -> ofClients(pairs))
+                .isThrownBy(() -> ofClients(lines))
                 .withMessageContaining(sentence);
     }
 
@@ -40,7 +37,7 @@ class TlsSectionTest {
     @ParameterizedTest
     @CsvSource({"server.pem,PEM", "server.p12,PKCS12", "server.jks,JKS", "server.bcfks,BCFKS"})
     void fileExtensionSelectsTheFormat(String name, KeyFile.Form form) throws Exception {
-        ClientTls tls = ofClients("ssl.keyStore.location", name);
+        ClientTls tls = ofClients("ssl.keyStore.location=" + name);
 
         assertThat(tls.settings().accepting().keys()).isEqualTo(new KeyFile(Path.of(name), form, null));
         assertThat(tls.settings().proof()).isEqualTo(TlsSettings.Proof.NEED);
@@ -50,12 +47,9 @@ class TlsSectionTest {
     void passwordPathOverridesPassword(@TempDir Path directory) throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "from file\n");
         ClientTls tls = ofClients(
-                "ssl.keyStore.location",
-                "server.jks",
-                "ssl.keyStore.password",
-                "other",
-                "ssl.keyStore.passwordPath",
-                secret.toString());
+                "ssl.keyStore.location=server.jks",
+                "ssl.keyStore.password=other",
+                "ssl.keyStore.passwordPath=" + secret.toString());
 
         assertThat(tls.settings().accepting().keys().password()).isEqualTo("from file");
         assertThat(tls.settings().toString()).doesNotContain("from file");
@@ -66,7 +60,7 @@ class TlsSectionTest {
     void theProtocolRestrictsOnlyIfItIsAnEnabledVersion(String protocol, String versions, boolean warns)
             throws Exception {
         ConfigValues values = TestConfigs.values(
-                "sslQuorum", "true", "ssl.quorum.keyStore.location", "a.pem", "ssl.quorum.protocol", protocol);
+                "sslQuorum=true", "ssl.quorum.keyStore.location=a.pem", "ssl.quorum.protocol=" + protocol);
         TlsSettings tls = Objects.requireNonNull(TlsSection.ofPeers(values)).settings();
 
         assertThat(String.join(",", tls.protocols())).isEqualTo(versions);
@@ -76,7 +70,7 @@ class TlsSectionTest {
 
     @Test
     void settingsAreCopiedAsInTheFirstRelease() throws Exception {
-        TlsSettings tls = ofClients("ssl.keyStore.location", "a.pem", "ssl.trustStore.location", "b.pem")
+        TlsSettings tls = ofClients("ssl.keyStore.location=a.pem", "ssl.trustStore.location=b.pem")
                 .settings();
 
         assertThat(new TlsSettings(
@@ -93,15 +87,15 @@ class TlsSectionTest {
     @Test
     void missingOrInvalidKeysAreReported() {
         assertRefused("expected ssl.keyStore.location to name");
-        assertRefused("ssl.keyStore.type to set the format", "ssl.keyStore.location", "keys");
-        assertRefused("JKS, PKCS12, PEM or BCFKS", "ssl.keyStore.location", "keys", "ssl.keyStore.type", "zip");
-        assertRefused("none, want or need", "ssl.keyStore.location", "a.pem", "ssl.clientAuth", "maybe");
+        assertRefused("ssl.keyStore.type to set the format", "ssl.keyStore.location=keys");
+        assertRefused("JKS, PKCS12, PEM or BCFKS", "ssl.keyStore.location=keys", "ssl.keyStore.type=zip");
+        assertRefused("none, want or need", "ssl.keyStore.location=a.pem", "ssl.clientAuth=maybe");
     }
 
     @Test
     void serversHaveKeysOfTheirOwn() throws Exception {
-        PeerTls tls = Objects.requireNonNull(TlsSection.ofPeers(
-                TestConfigs.values("sslQuorum", "true", "ssl.quorum.keyStore.location", "peer.pem")));
+        PeerTls tls = Objects.requireNonNull(
+                TlsSection.ofPeers(TestConfigs.values("sslQuorum=true", "ssl.quorum.keyStore.location=peer.pem")));
 
         assertThat(tls.settings().accepting().keys().path()).isEqualTo(Path.of("peer.pem"));
         assertThat(tls.encrypted()).isTrue();
@@ -111,14 +105,14 @@ class TlsSectionTest {
     @Test
     void eachDirectionMayHaveItsOwnStore() throws Exception {
         ConfigValues values = TestConfigs.values(
-                "sslQuorum", "true",
-                "ssl.quorum.keyStore.location", "server.p12",
-                "ssl.quorum.keyStore.password", "first",
-                "ssl.quorum.trustStore.location", "servers.pem",
-                "ssl.quorum.client.keyStore.location", "client.p12",
-                "ssl.quorum.client.keyStore.password", "second",
-                "ssl.quorum.server.trustStore.location", "clients",
-                "ssl.quorum.server.trustStore.type", "PEM");
+                "sslQuorum=true",
+                "ssl.quorum.keyStore.location=server.p12",
+                "ssl.quorum.keyStore.password=first",
+                "ssl.quorum.trustStore.location=servers.pem",
+                "ssl.quorum.client.keyStore.location=client.p12",
+                "ssl.quorum.client.keyStore.password=second",
+                "ssl.quorum.server.trustStore.location=clients",
+                "ssl.quorum.server.trustStore.type=PEM");
         TlsSettings tls = Objects.requireNonNull(TlsSection.ofPeers(values)).settings();
 
         assertThat(tls.accepting())
@@ -134,9 +128,9 @@ class TlsSectionTest {
     @Test
     void clientsMayHaveAnAuthorityOfTheirOwn() throws Exception {
         TlsSettings tls = ofClients(
-                        "ssl.keyStore.location", "server.pem",
-                        "ssl.trustStore.location", "servers.pem",
-                        "ssl.server.trustStore.location", "clients.pem")
+                        "ssl.keyStore.location=server.pem",
+                        "ssl.trustStore.location=servers.pem",
+                        "ssl.server.trustStore.location=clients.pem")
                 .settings();
 
         assertThat(Objects.requireNonNull(tls.accepting().trusted()).path()).isEqualTo(Path.of("clients.pem"));
@@ -145,9 +139,9 @@ class TlsSectionTest {
     @Test
     void aPasswordWithoutItsStoreIsNamed() throws Exception {
         ConfigValues values = TestConfigs.values(
-                "sslQuorum", "true",
-                "ssl.quorum.keyStore.location", "server.p12",
-                "ssl.quorum.client.keyStore.password", "second");
+                "sslQuorum=true",
+                "ssl.quorum.keyStore.location=server.p12",
+                "ssl.quorum.client.keyStore.password=second");
         PeerTls tls = Objects.requireNonNull(TlsSection.ofPeers(values));
 
         assertThat(tls.settings().connecting()).isEqualTo(tls.settings().accepting());
@@ -159,10 +153,10 @@ class TlsSectionTest {
     @Test
     void namesOfServersAreCheckedInFipsModeToo() throws Exception {
         PeerTls tls = Objects.requireNonNull(TlsSection.ofPeers(TestConfigs.values(
-                "sslQuorum", "true",
-                "ssl.quorum.keyStore.location", "peer.pem",
-                "fips-mode", "true",
-                "ssl.quorum.clientHostnameVerification", "true")));
+                "sslQuorum=true",
+                "ssl.quorum.keyStore.location=peer.pem",
+                "fips-mode=true",
+                "ssl.quorum.clientHostnameVerification=true")));
 
         assertThat(tls.settings().names()).isEqualTo(new TlsSettings.Names(true, true));
     }

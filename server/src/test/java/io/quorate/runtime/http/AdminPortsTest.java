@@ -88,7 +88,7 @@ final class AdminPortsTest {
                         .startsWith("HTTP/1.1 405");
             }
         }
-        for (String command : List.of("stmk?traceMask=1", "restore", ShedConnectionsCommand.NAME)) {
+        for (String command : List.of("stmk?traceMask=1", "restore", "shed_connections")) {
             assertThat(request("OST", "/commands/" + command, "Host: localhost"))
                     .as(command)
                     .startsWith("HTTP/1.1 405");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// `docs/commands.md` has every four-letter word and every HTTP command.
@@ -44,17 +45,9 @@ final class CommandReferenceTest {
             String methods = commands.isChange(name) ? "GET, POST" : "GET";
             rows.put(name, row(commands.aliases(name), methods, !commands.isSensitive(name)));
         }
-        for (String name : Set.copyOf(SnapshotEndpoints.NAMES.values())) {
-            List<String> aliases = SnapshotEndpoints.NAMES.keySet().stream()
-                    .filter(alias -> !alias.equals(name) && name.equals(SnapshotEndpoints.NAMES.get(alias)))
-                    .toList();
-            rows.put(name, row(aliases, SnapshotEndpoints.method(name), false));
+        for (ProtectedCommand command : ProtectedCommand.values()) {
+            rows.put(command.primaryName(), row(Stream.ofNullable(command.alias).toList(), command.method, false));
         }
-        List<String> aliases = ShedConnectionsCommand.NAMES.stream()
-                .filter(alias -> !alias.equals(ShedConnectionsCommand.NAME))
-                .toList();
-        rows.put(ShedConnectionsCommand.NAME, row(aliases, "POST", false));
-        rows.put(LeaderChangeCommand.NAME, row(List.of(), "POST", false));
         return rows;
     }
 

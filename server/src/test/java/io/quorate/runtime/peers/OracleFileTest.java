@@ -3,9 +3,11 @@ package io.quorate.runtime.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.replica.Event;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -31,15 +33,15 @@ final class OracleFileTest {
     @Test
     void fileIsPolledRepeatedly() throws Exception {
         Path file = Files.writeString(directory.resolve("oracle"), "0");
-        OracleFile oracle = new OracleFile(file, told::add);
+        ShutdownSequence shutdown = new ShutdownSequence();
         try {
-            oracle.pollEvery(1);
+            new OracleFile(file, told::add).pollEvery(Duration.ofMillis(1), shutdown);
             String _ = Files.writeString(file, "1").toString();
             while (!(told.take() instanceof Event.OracleRead(boolean mayGoOnAlone, long _) && mayGoOnAlone)) {
                 // The file has not been polled since the change.
             }
         } finally {
-            oracle.stop();
+            shutdown.stop();
         }
     }
 
@@ -49,9 +51,9 @@ final class OracleFileTest {
 
     private boolean firstAnswer(Path file) {
         told.clear();
-        OracleFile oracle = new OracleFile(file, told::add);
-        oracle.pollEvery(60_000);
-        oracle.stop();
+        ShutdownSequence shutdown = new ShutdownSequence();
+        new OracleFile(file, told::add).pollEvery(Duration.ofMinutes(1), shutdown);
+        shutdown.stop();
         return told.remove() instanceof Event.OracleRead(boolean mayGoOnAlone, long _) && mayGoOnAlone;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.Interleavings.Fault;
 import io.quorate.Interleavings.Loop;
+import io.quorate.transport.TestLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class ClientInterleavingsTest {
 
     /// There is memory for one large request.
     private final TransportSettings settings =
-            TransportSettings.defaults().with(new TransportSettings.Memory(1 << 20, 1 << 20, LARGE_BYTES));
+            TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, LARGE_BYTES));
 
     @Test
     void repliesReachTheirLoopInOrder() {

@@ -3,6 +3,7 @@ package io.quorate.transport.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
+import io.quorate.transport.TestLimits;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -13,7 +14,7 @@ class RequestThrottleTest {
     private static final long OUTPUT_BYTES = 64 << 20;
 
     private final TransportSettings settings =
-            TransportSettings.defaults().with(new TransportSettings.Memory(OUTPUT_BYTES, OUTPUT_BYTES, OUTPUT_BYTES));
+            TestLimits.of(new TransportSettings.Memory(OUTPUT_BYTES, OUTPUT_BYTES, OUTPUT_BYTES));
     private final AtomicInteger inFlight = new AtomicInteger();
 
     @Test
@@ -65,17 +66,18 @@ class RequestThrottleTest {
 
     @Test
     void aLowerConfiguredLimitApplies() {
-        assertLimit(requestThrottle(settings.withOutstandingLimits(1000, 10), 200), 10, 1);
+        assertLimit(requestThrottle(TestLimits.of("globalOutstandingLimit=10"), 200), 10, 1);
     }
 
     @Test
     void aTurnThatCouldReachALimitIsNearIt() {
-        RequestThrottle requestThrottle = requestThrottle(settings.withOutstandingLimits(1000, 100), 200);
+        RequestThrottle requestThrottle = requestThrottle(TestLimits.of("globalOutstandingLimit=100"), 200);
         inFlight.set(90);
 
         assertThat(requestThrottle.isNearLimit(10)).isFalse();
         assertThat(requestThrottle.isNearLimit(11)).isTrue();
-        assertThat(requestThrottle(settings.withThrottle(10_000, 0), 200).isNearLimit(1))
+        assertThat(requestThrottle(TestLimits.of("request_throttle_max_requests=10000"), 200)
+                        .isNearLimit(1))
                 .isTrue();
     }
 
@@ -83,7 +85,7 @@ class RequestThrottleTest {
     @Test
     void aConnectionPausesAtItsLimitAndResumesAtHalfOfIt() {
         for (int limit : List.of(1, 5, 32)) {
-            var configured = settings.withOutstandingLimits(limit == 32 ? 1000 : limit, 1000);
+            var configured = TestLimits.perConnection(limit == 32 ? 1000 : limit);
             ConnectionLimits connection = new ConnectionLimits(requestThrottle(configured, 200));
 
             assertThat(IntStream.of(limit - 1, limit, limit / 2 + 1, limit / 2).mapToObj(connection::allowsMore))

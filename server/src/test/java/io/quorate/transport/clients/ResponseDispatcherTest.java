@@ -10,6 +10,7 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.transport.ClientPortFixture;
 import io.quorate.transport.RawClient;
+import io.quorate.transport.TestLimits;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ final class ResponseDispatcherTest extends ClientPortFixture {
 
     @BeforeEach
     void connectFirstClient() throws Exception {
-        start(TransportSettings.defaults());
+        start(TestLimits.of());
         firstClient = connect();
         first = sendRequests(firstClient);
         now = System.nanoTime();

@@ -1,0 +1,31 @@
+package io.quorate.runtime.http;
+
+import io.quorate.admin.Fields;
+import io.quorate.transport.web.WebResponse;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The HTTP commands that need all permissions on the root znode.
+enum ProtectedCommand {
+    SNAPSHOT("GET", "snap"),
+    RESTORE("POST", "rest"),
+    SHED_CONNECTIONS("POST", "shed"),
+    LEADER_CHANGE("POST", null);
+
+    final String method;
+    final @Nullable String alias;
+
+    ProtectedCommand(String method, @Nullable String alias) {
+        this.method = method;
+        this.alias = alias;
+    }
+
+    String primaryName() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    WebResponse succeeded(Fields fields, Map<String, String> headers) {
+        return Commands.reply(200, primaryName(), fields, null, headers);
+    }
+}

@@ -63,6 +63,8 @@ final class KeyReferenceTest {
     void pageHasEveryKey() throws IOException {
         Set<String> implemented = new HashSet<>(KnownKeys.with(KnownKeys.Trait.IMPLEMENTED));
         KnownKeys.IMPLEMENTED_PREFIXES.forEach(prefix -> implemented.add(prefix + "NAME"));
+        implemented.removeIf(key -> key.matches(".*Store\\.(type|password|passwordPath)"));
+        implemented.addAll(List.of("STORE.type", "STORE.password", "STORE.passwordPath"));
         implemented.addAll(List.of("server.N", "group.N", "weight.N"));
 
         ReferencePage page = new ReferencePage("keys.md");
@@ -77,11 +79,13 @@ final class KeyReferenceTest {
     void documentedDefaultsAreTheRealOnes() throws IOException {
         List<String> wrong = new ArrayList<>();
         for (List<String> row : new ReferencePage("keys.md").rows("key")) {
-            if (!row.get(1).matches("`[^`]+`")) {
+            if (!row.get(1).matches("`[^`]+`(, `[^`]+`)*")) {
                 continue;
             }
-            String value = ReferencePage.names(row.get(1)).getFirst();
-            for (String key : ReferencePage.names(row.getFirst())) {
+            List<String> values = ReferencePage.names(row.get(1));
+            List<String> keys = ReferencePage.names(row.getFirst());
+            for (String key : keys) {
+                String value = values.get(values.size() == 1 ? 0 : keys.indexOf(key));
                 if (NEEDS_JAAS.matcher(key).matches()) {
                     continue;
                 }

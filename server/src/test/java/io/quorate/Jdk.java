@@ -13,6 +13,8 @@ public final class Jdk {
 
     public static Command tool(String name, String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));
+        // These programs are short, and the optimizing compiler would only take CPU time.
+        command.addFirst((name.equals("java") ? "" : "-J") + "-XX:TieredStopAtLevel=1");
         command.addFirst(Path.of(System.getProperty("java.home"), "bin", name).toString());
         return Command.of(command).in(Path.of(System.getProperty("java.io.tmpdir")));
     }

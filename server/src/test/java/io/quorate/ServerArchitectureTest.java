@@ -28,7 +28,8 @@ final class ServerArchitectureTest {
         assertDependsOnlyOn("metrics");
         assertDependsOnlyOn("storage", "model", "protocol");
         assertDependsOnlyOn("transport", "model", "protocol", "replica", "metrics", "sasl");
-        assertDependsOnlyOn("admin", "model", "protocol", "tree", "operation", "replica", "metrics", "transport");
+        assertDependsOnlyOn(
+                "admin", "model", "protocol", "tree", "operation", "zab", "replica", "metrics", "transport");
     }
 
     @Test

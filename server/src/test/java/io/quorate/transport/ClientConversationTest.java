@@ -87,7 +87,7 @@ final class ClientConversationTest extends ClientPortFixture {
     void aRejectedSessionGetsItsReplyBeforeTheClose() throws Exception {
         start(TestLimits.of());
         RawClient client = connect();
-        client.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING)));
+        client.send(RawClient.handshake(), RawClient.request(1, PING));
         ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
         listener.send(connection, new ServerMessage.Handshake(ConnectResponse.rejected(true, false)));
         listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
@@ -137,15 +137,13 @@ final class ClientConversationTest extends ClientPortFixture {
         RawClient second = connect();
         open(first);
         open(second);
-        try (RawClient third = new RawClient(port)) {
-            assertThat(third.isClosedSilently()).isTrue();
-        }
+        RawClient third = connect();
+        assertThat(third.isClosedSilently()).isTrue();
         assertThat(counter("connections_closed_too_many_from_address")).isOne();
         first.disconnect();
         mailbox.next(Event.ClientDisconnected.class);
-        try (RawClient fourth = new RawClient(port)) {
-            open(fourth);
-        }
+        RawClient fourth = connect();
+        open(fourth);
     }
 
     @Test
@@ -153,18 +151,16 @@ final class ClientConversationTest extends ClientPortFixture {
         start(TestLimits.of("maxClientCnxns=0", "maxCnxns=1"));
         RawClient first = connect();
         open(first);
-        try (RawClient second = new RawClient(port)) {
-            assertThat(second.isClosedSilently()).isTrue();
-        }
+        RawClient second = connect();
+        assertThat(second.isClosedSilently()).isTrue();
     }
 
     @Test
     void aClientWithoutAHandshakeTimesOut() throws Exception {
         start(TestLimits.of("nio.sessionlessCnxnTimeout=50"));
-        try (RawClient client = new RawClient(port)) {
-            client.send("rue");
-            assertThat(client.isClosedSilently()).isTrue();
-        }
+        RawClient client = connect();
+        client.send("rue");
+        assertThat(client.isClosedSilently()).isTrue();
         assertThat(mailbox.nextIfAny()).isNull();
     }
 
@@ -198,8 +194,7 @@ final class ClientConversationTest extends ClientPortFixture {
         RawClient modest = connect();
         ConnectionId connection = open(greedy);
         open(modest);
-        greedy.send(
-                RawClient.concat(RawClient.request(1, PING), RawClient.request(2, PING), RawClient.request(3, PING)));
+        greedy.send(RawClient.request(1, PING), RawClient.request(2, PING), RawClient.request(3, PING));
         assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
         assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
         modest.send(RawClient.request(1, PING));
@@ -377,7 +372,7 @@ final class ClientConversationTest extends ClientPortFixture {
         mailbox.next(Event.ClientRequest.class);
         send(connection, data(1, new byte[5 << 20]));
         client.readFrame();
-        client.send(RawClient.concat(RawClient.request(2, PING), RawClient.request(3, PING)));
+        client.send(RawClient.request(2, PING), RawClient.request(3, PING));
         assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
         assertThat(mailbox.nextIfAny(20)).isNull();
         send(connection, pong(2));

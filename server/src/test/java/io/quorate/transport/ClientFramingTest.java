@@ -70,7 +70,7 @@ final class ClientFramingTest extends ClientPortFixture {
     void requestsAfterTheHandshakeWaitForItsReply() throws Exception {
         RawClient eager = connect();
         RawClient other = connect();
-        eager.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING)));
+        eager.send(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING));
         ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
         // Once the other client's handshake arrives, all input of the eager client has been
         // processed.
@@ -85,10 +85,9 @@ final class ClientFramingTest extends ClientPortFixture {
     @ParameterizedTest
     @ValueSource(ints = {-1, Integer.MIN_VALUE, MAX_FRAME_BYTES + 1, Integer.MAX_VALUE})
     void impossibleFirstLengthCloses(int length) throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send(RawClient.length(length));
-            assertThat(client.isClosedSilently()).isTrue();
-        }
+        RawClient client = connect();
+        client.send(RawClient.length(length));
+        assertThat(client.isClosedSilently()).isTrue();
         assertThat(counter("connections_closed_frame_length")).isOne();
         assertThat(mailbox.nextIfAny()).isNull();
     }
@@ -96,13 +95,11 @@ final class ClientFramingTest extends ClientPortFixture {
     @ParameterizedTest
     @ValueSource(ints = {-1, MAX_FRAME_BYTES + 1})
     void impossibleLaterLengthClosesAndIsReportedOnce(int length) throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            client.send(RawClient.length(length));
-            assertThat(client.isClosedSilently()).isTrue();
-            assertThat(mailbox.next(Event.ClientDisconnected.class).connection())
-                    .isEqualTo(connection);
-        }
+        RawClient client = connect();
+        ConnectionId connection = open(client);
+        client.send(RawClient.length(length));
+        assertThat(client.isClosedSilently()).isTrue();
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();
     }
@@ -124,10 +121,9 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @Test
     void invalidHandshakeClosesWithoutAnEvent() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send(RawClient.framed(new byte[7]));
-            assertThat(client.isClosedSilently()).isTrue();
-        }
+        RawClient client = connect();
+        client.send(RawClient.framed(new byte[7]));
+        assertThat(client.isClosedSilently()).isTrue();
         assertThat(counter("connections_closed_bad_handshake")).isOne();
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();

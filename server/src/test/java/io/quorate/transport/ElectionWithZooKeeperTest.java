@@ -9,7 +9,6 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Event;
 import io.quorate.transport.election.ElectionPort;
-import io.quorate.transport.election.ElectionSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,8 +35,7 @@ final class ElectionWithZooKeeperTest {
     void zooKeeperElectsALeaderThroughThisPort(long stock, @TempDir Path directory) throws Exception {
         Mailbox mailbox = new Mailbox();
         InetSocketAddress stockAddress = Loopback.vacant();
-        try (ElectionPort port =
-                new ElectionPort(ElectionSettings.of(new ServerId(SELF), Loopback.ANY_PORT, ""), mailbox)) {
+        try (ElectionPort port = RawPeer.port(SELF, mailbox, Loopback.ANY_PORT)) {
             InetSocketAddress own = Loopback.at(port.start());
             port.setMembers(Map.of(new ServerId(stock), List.of(stockAddress)));
 

@@ -9,7 +9,6 @@ import io.quorate.model.ServerId;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.election.ElectionPort;
-import io.quorate.transport.election.ElectionSettings;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
 import java.net.InetSocketAddress;
@@ -140,7 +139,7 @@ final class MovingPortsTest {
     // ---- helpers
 
     private QuorumPort quorum(SocketLoops loops, InetSocketAddress address, Mailbox mailbox) {
-        QuorumPort port = new QuorumPort(loops, QuorumSettings.listeningOn(address), mailbox, _ -> {
+        QuorumPort port = new QuorumPort(loops, QuorumSettings.listeningOn(address), PeerSecurity.NONE, mailbox, _ -> {
             throw new IllegalStateException("nobody sends a snapshot");
         });
         opened.add(port);
@@ -154,8 +153,7 @@ final class MovingPortsTest {
     }
 
     private ElectionPort election(long id, List<InetSocketAddress> addresses, Mailbox mailbox) {
-        ElectionPort port = new ElectionPort(
-                new ElectionSettings(new ServerId(id), addresses, List.of(), 1, 5_000, 10_000, false), mailbox);
+        ElectionPort port = RawPeer.port(id, mailbox, addresses.toArray(InetSocketAddress[]::new));
         opened.add(port);
         return port;
     }
@@ -165,7 +163,7 @@ final class MovingPortsTest {
         long stranger = 10L + address.getPort();
         Eventually.holds("the port is open", () -> Loopback.accepts(address.getPort()));
         try (RawPeer peer = new RawPeer(address.getPort())) {
-            peer.send(RawClient.concat(RawPeer.hello(stranger), RawPeer.framed(notification(stranger))));
+            peer.send(RawPeer.hello(stranger), RawPeer.framed(notification(stranger)));
             assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(stranger));
         }
     }

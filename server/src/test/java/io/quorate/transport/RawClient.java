@@ -4,6 +4,7 @@ import io.quorate.Loopback;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -16,21 +17,26 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ConnectRequest;
 
 /// A client on a plain socket, which sends any bytes that a test wants.
-public final class RawClient implements AutoCloseable {
+public class RawClient implements AutoCloseable {
     private final Socket socket;
-    private final DataInputStream in;
+    final DataInputStream in;
 
     public RawClient(int port) throws IOException {
-        socket = Loopback.connect(port);
-        in = new DataInputStream(socket.getInputStream());
+        this(Loopback.connect(port));
+    }
+
+    RawClient(Socket socket) throws IOException {
+        this.socket = socket;
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     }
 
     Socket socket() {
         return socket;
     }
 
-    public void send(byte[] bytes) throws IOException {
-        socket.getOutputStream().write(bytes);
+    /// Sends all parts with one write.
+    public void send(byte[]... parts) throws IOException {
+        socket.getOutputStream().write(concat(parts));
     }
 
     public void send(String ascii) throws IOException {
@@ -49,7 +55,7 @@ public final class RawClient implements AutoCloseable {
     }
 
     /// Whether the server closes or resets the connection without sending anything.
-    boolean isClosedSilently() throws IOException {
+    public boolean isClosedSilently() throws IOException {
         try {
             return in.read() < 0;
         } catch (java.net.SocketException _) {

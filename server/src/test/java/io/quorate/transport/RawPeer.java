@@ -7,64 +7,41 @@ import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
-import java.io.DataInputStream;
+import io.quorate.transport.election.ElectionPort;
+import io.quorate.transport.election.ElectionSettings;
 import java.io.IOException;
-import java.io.PushbackInputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.util.Arrays;
 import java.util.List;
 
 /// An election peer on a plain socket.
-public final class RawPeer implements AutoCloseable {
+public final class RawPeer extends RawClient {
     private static final int PIECE_BYTES = 4096;
-
-    private final Socket socket;
-    private final PushbackInputStream pieces;
-    private final DataInputStream in;
 
     public RawPeer(int port) throws IOException {
         this(Loopback.connect(port));
     }
 
     public RawPeer(Socket socket) throws IOException {
-        this.socket = socket;
+        super(socket);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(Loopback.TIMEOUT_MILLIS);
-        pieces = new PushbackInputStream(socket.getInputStream(), PIECE_BYTES);
-        in = new DataInputStream(pieces);
-    }
-
-    public void send(byte[] bytes) throws IOException {
-        socket.getOutputStream().write(bytes);
     }
 
     /// Reads the hello, which must arrive in one piece, because ZooKeeper reads the address with a single call.
     public ElectionCodec.Hello readHello() throws IOException {
         byte[] piece = new byte[PIECE_BYTES];
-        int read = Math.max(0, pieces.read(piece));
+        in.mark(PIECE_BYTES);
+        int read = Math.max(0, in.read(piece));
         int size = ElectionCodec.sizeOfHello(piece, 0, read);
-        pieces.unread(piece, size, read - size);
+        in.reset();
+        in.skipNBytes(size);
         return ElectionCodec.readHello(Arrays.copyOf(piece, size));
     }
 
     public ElectionNotification readNotification() throws IOException {
-        byte[] body = new byte[in.readInt()];
-        in.readFully(body);
-        return ElectionCodec.read(body);
-    }
-
-    public boolean isClosed() throws IOException {
-        try {
-            return in.read() < 0;
-        } catch (SocketException _) {
-            return true;
-        }
-    }
-
-    @Override
-    public void close() throws IOException {
-        socket.close();
+        return ElectionCodec.read(readFrame());
     }
 
     /// A hello with the given addresses; none for the bare id of old servers.
@@ -80,5 +57,12 @@ public final class RawPeer implements AutoCloseable {
 
     public static byte[] framed(ElectionNotification notification) {
         return RawClient.framed(ElectionCodec.write(notification));
+    }
+
+    /// A real port to talk to; it is not started yet.
+    public static ElectionPort port(long id, Inbox inbox, InetSocketAddress... addresses) {
+        var settings = new ElectionSettings(
+                new ServerId(id), List.of(addresses), List.of(), 1, 5_000, Loopback.TIMEOUT_MILLIS, false);
+        return new ElectionPort(settings, PeerSecurity.NONE, inbox);
     }
 }

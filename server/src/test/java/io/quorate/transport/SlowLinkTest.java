@@ -32,6 +32,7 @@ final class SlowLinkTest {
     private final QuorumPort port = new QuorumPort(
             loops,
             QuorumSettings.listeningOn(Loopback.ANY_PORT),
+            PeerSecurity.NONE,
             mailbox,
             zxid -> new TreeReceiver(zxid, new TreeBuilder()));
 

@@ -8,6 +8,9 @@ import java.util.function.Supplier;
 
 /// Whether the last backup is too old. It is silent if no backup is known: the operator may use other means.
 ///
+/// The time is not in a znode: a backup would need permissions and change the history that it
+/// copies, and a restore would bring back an old time.
+///
 /// @param ageSeconds negative if no backup is known
 /// @param maxAge zero for no limit
 public record BackupCheck(LongSupplier ageSeconds, Supplier<Duration> maxAge) implements ConditionCheck {

@@ -5,6 +5,11 @@
 ///
 /// Each check has its thresholds and sentences. The console translates each `Sentence.of` here, so
 /// its text is one literal, with `%s` for every value.
+///
+/// A kind has one severity, so an alert rule needs no second label. `status` and `problems` of
+/// `/health` keep their own rules, as load balancers depend on them. `cond` needs no whitelist,
+/// except for its details: `mntr` is off by default, and silent without a leader. Only thresholds
+/// that are a site's choice have keys.
 @NullMarked
 package io.quorate.admin.conditions;
 

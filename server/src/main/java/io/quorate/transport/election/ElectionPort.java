@@ -63,10 +63,6 @@ public final class ElectionPort implements AutoCloseable {
     private volatile List<String> advertised = List.of();
     private volatile boolean closed;
 
-    public ElectionPort(ElectionSettings settings, Inbox inbox) {
-        this(settings, PeerSecurity.NONE, inbox);
-    }
-
     public ElectionPort(ElectionSettings settings, PeerSecurity security, Inbox inbox) {
         this.settings = settings;
         this.security = security;

@@ -25,10 +25,4 @@ public record ElectionSettings(
         listen = List.copyOf(listen);
         advertised = List.copyOf(advertised);
     }
-
-    /// ZooKeeper's defaults, and a hello timeout of 10 s.
-    public static ElectionSettings of(ServerId self, InetSocketAddress listen, String advertised) {
-        return new ElectionSettings(
-                self, List.of(listen), advertised.isEmpty() ? List.of() : List.of(advertised), 3, 5_000, 10_000, false);
-    }
 }

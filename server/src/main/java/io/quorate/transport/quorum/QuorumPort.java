@@ -63,11 +63,6 @@ public final class QuorumPort implements AutoCloseable {
 
     /// @param loops must outlive the port
     public QuorumPort(
-            SocketLoops loops, QuorumSettings settings, Inbox inbox, SnapshotReceiver.Factory receiverFactory) {
-        this(loops, settings, PeerSecurity.NONE, inbox, receiverFactory);
-    }
-
-    public QuorumPort(
             SocketLoops loops,
             QuorumSettings settings,
             PeerSecurity security,

@@ -53,7 +53,6 @@ final class OnDemandBeanServerTest {
 
     private static String run(Class<?> program) {
         return Jdk.java(
-                        "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-Dio.quorate.jmx.onDemand=true",
                         "-Djdk.attach.allowAttachSelf=true",

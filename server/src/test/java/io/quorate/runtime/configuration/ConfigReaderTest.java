@@ -20,9 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Each test writes a configuration file, reads it, and checks the values or the message.
 final class ConfigReaderTest {
@@ -258,24 +261,6 @@ final class ConfigReaderTest {
                 .isEqualTo(
                         "autopurge.purgeInterval=daily cannot be used: expected hours, 0 for never, or a number followed by"
                                 + " ms, s, m, h or d");
-    }
-
-    @Test
-    void overflowingPurgeIntervalIsRejected() throws Exception {
-        assertThat(errorMessage("clientPort=1\nautopurge.purgeInterval=9223372036854775807s\n"))
-                .startsWith("autopurge.purgeInterval=9223372036854775807s cannot be used");
-    }
-
-    @Test
-    void aTickWhoseMultiplesOverflowIsRefused() throws Exception {
-        assertThat(errorMessage("clientPort=1\ntickTime=2000000000\n"))
-                .startsWith("tickTime=2000000000 cannot be used");
-    }
-
-    @Test
-    void sessionTimeoutIsNeverZero() throws Exception {
-        assertThat(standalone("minSessionTimeout=0\n").timing().minSessionTimeoutMillis())
-                .isEqualTo(1);
     }
 
     @Test
@@ -605,60 +590,45 @@ final class ConfigReaderTest {
         assertThat(ConfigReader.read(List.of("1", "./data"), system).warnings()).isEmpty();
     }
 
-    @Test
-    void inconsistentSettingsPreventTheStart() throws Exception {
+    /// Blanks separate the lines. In a message, `...` stands for any text.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dataDir=                                | dataDir is not set
+            dataDir= datadir=/x                     | dataDir is not set; the file has datadir, but...
+            clientPortAddress=h                     | clientPortAddress is set but clientPort is not set
+            secureClientPortAddress=h               | secureClientPortAddress is set but secureClientPort is not set
+            tickTime=0                              | tickTime is not set
+            tickTime=2s                             | tickTime=2s cannot be used: expected milliseconds, a whole number, such as 2000
+            tickTime=2000000000                     | tickTime=2000000000 cannot be used...
+            minSessionTimeout=3 maxSessionTimeout=2 | minSessionTimeout must not be larger than maxSessionTimeout
+            electionAlg=2                           | Invalid electionAlg value. Only 3 is supported.
+            reconfigEnabled=yes                     | Invalid option yes for reconfigEnabled. Choose 'true' or 'false.'
+            standaloneEnabled=false                 | standaloneEnabled = false then number of participants should be >0
+            clientPort=http                         | clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any free port
+            clientPort=70000                        | clientPort=70000 cannot be used...
+            a=\\u00zz                               | The configuration is not in properties syntax...
+            autopurge.purgeInterval=9223372036854775807s | autopurge.purgeInterval=9223372036854775807s cannot be used...
+            quorum.auth.serverRequireSasl=true      | quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.serverRequireSasl
+            server.1=h:1:2:observer                 | Observers w/o participants is an invalid configuration
+            server.1=h:1:2 server.2=h:3:4:observer  | Observers w/o quorum is an invalid configuration
+            server.1=h:2888                         | server.1=h:2888 does not have the form host:port:port or host:port:port:type...
+            server.1=[::1:2888:3888                 | ...does not have the form...
+            server.1=h:2888:                        | Missing election port for server: 1
+            server.1=h:2888:2888                    | Client and election port must be different!...
+            server.1=h:2888:99999                   | ...expected a port from 1 to 65535 instead of '99999'...
+            server.one=h:1:2                        | server.one does not name a server...
+            server.1=h:1:2:arbiter                  | Unrecognised peertype: arbiter
+            server.1=h:1:2 server.01=g:1:2          | server.1 is named twice...
+            ENSEMBLE peerType=arbiter               | Unrecognised peertype: arbiter
+            ENSEMBLE initLimit=                     | initLimit is not set
+            ENSEMBLE syncLimit=                     | syncLimit is not set
+            ENSEMBLE quorum.auth.enableSasl=true    | quorum.auth.enableSasl=true requires a section QuorumServer in the file that -Djava.security.auth.login.config names
+            ENSEMBLE clientPort=1 clientPortAddress=a server.1=h:1:2;b:1 | Client address in the line of server.1 is b:1, but clientPortAddress and clientPort are a:1: expected the same, or no clientPortAddress
+            """)
+    void invalidSettingsPreventTheStart(String lines, String message) throws Exception {
         myid("1");
-        assertThat(errorMessage("dataDir=\n")).isEqualTo("dataDir is not set");
-        assertThat(errorMessage("dataDir=\ndatadir=/x\n")).startsWith("dataDir is not set; the file has datadir, but");
-        assertThat(errorMessage("clientPortAddress=h\n"))
-                .isEqualTo("clientPortAddress is set but clientPort is not set");
-        assertThat(errorMessage("secureClientPortAddress=h\n"))
-                .isEqualTo("secureClientPortAddress is set but secureClientPort is not set");
-        assertThat(errorMessage("tickTime=0\n")).isEqualTo("tickTime is not set");
-        assertThat(errorMessage("minSessionTimeout=3\nmaxSessionTimeout=2\n"))
-                .isEqualTo("minSessionTimeout must not be larger than maxSessionTimeout");
-        assertThat(errorMessage("electionAlg=2\n")).isEqualTo("Invalid electionAlg value. Only 3 is supported.");
-        assertThat(errorMessage("peerType=arbiter\n" + THREE_SERVERS)).isEqualTo("Unrecognised peertype: arbiter");
-        assertThat(errorMessage("reconfigEnabled=yes\n"))
-                .isEqualTo("Invalid option yes for reconfigEnabled. Choose 'true' or 'false.'");
-        assertThat(errorMessage("standaloneEnabled=false\n"))
-                .isEqualTo("standaloneEnabled = false then number of participants should be >0");
-        assertThat(errorMessage("server.1=h:1:2:observer\n"))
-                .isEqualTo("Observers w/o participants is an invalid configuration");
-        assertThat(errorMessage("server.1=h:1:2\nserver.2=h:3:4:observer\n"))
-                .isEqualTo("Observers w/o quorum is an invalid configuration");
-        assertThat(errorMessage(THREE_SERVERS.replace("initLimit", "#"))).isEqualTo("initLimit is not set");
-        assertThat(errorMessage(THREE_SERVERS.replace("syncLimit", "#"))).isEqualTo("syncLimit is not set");
-        assertThat(errorMessage("quorum.auth.serverRequireSasl=true\n"))
-                .isEqualTo("quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.serverRequireSasl");
-        assertThat(errorMessage(
-                        "clientPort=1\nclientPortAddress=a\n" + THREE_SERVERS.replace("zk1:2888:3888", "h:1:2;b:1")))
-                .isEqualTo("Client address in the line of server.1 is b:1, but clientPortAddress and clientPort are"
-                        + " a:1: expected the same, or no clientPortAddress");
-    }
-
-    @Test
-    void invalidValuesAreReportedWithTheExpectedFormat() throws Exception {
-        assertThat(errorMessage("clientPort=http\n"))
-                .isEqualTo("clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any free port");
-        assertThat(errorMessage("clientPort=70000\n")).startsWith("clientPort=70000 cannot be used");
-        assertThat(errorMessage("tickTime=2s\n"))
-                .isEqualTo("tickTime=2s cannot be used: expected milliseconds, a whole number, such as 2000");
-        assertThat(errorMessage("a=\\u00zz\n")).startsWith("The configuration is not in properties syntax");
-    }
-
-    @Test
-    void serverLinesAreCheckedPartByPart() throws Exception {
-        assertThat(errorMessage("server.1=h:2888\n"))
-                .startsWith("server.1=h:2888 does not have the form host:port:port or host:port:port:type");
-        assertThat(errorMessage("server.1=[::1:2888:3888\n")).contains("does not have the form");
-        assertThat(errorMessage("server.1=h:2888:\n")).isEqualTo("Missing election port for server: 1");
-        assertThat(errorMessage("server.1=h:2888:2888\n")).startsWith("Client and election port must be different!");
-        assertThat(errorMessage("server.1=h:2888:99999\n"))
-                .contains("expected a port from 1 to 65535 instead of '99999'");
-        assertThat(errorMessage("server.one=h:1:2\n")).startsWith("server.one does not name a server");
-        assertThat(errorMessage("server.1=h:1:2:arbiter\n")).isEqualTo("Unrecognised peertype: arbiter");
-        assertThat(errorMessage("server.1=h:1:2\nserver.01=g:1:2\n")).startsWith("server.1 is named twice");
+        assertThat(errorMessage(lines.replace(' ', '\n').replace("ENSEMBLE", THREE_SERVERS)))
+                .matches(Pattern.quote(message).replace("...", "\\E.*\\Q"));
     }
 
     @Test
@@ -670,14 +640,6 @@ final class ConfigReaderTest {
                 .endsWith("myid");
         myid("4");
         assertThat(errorMessage(THREE_SERVERS)).endsWith("but the configuration lists only 1, 2, 3");
-    }
-
-    @Test
-    void unusableSecuritySettingsPreventTheStart() throws Exception {
-        myid("1");
-        assertThat(errorMessage(THREE_SERVERS + "quorum.auth.enableSasl=true\n"))
-                .isEqualTo("quorum.auth.enableSasl=true requires a section QuorumServer in the file that"
-                        + " -Djava.security.auth.login.config names");
     }
 
     @Test

@@ -16,12 +16,7 @@ final class GarbledFolder {
 
     /// @return the output of the process
     static String in(String locale, String what, Path directory) {
-        return Jdk.java(
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dstdout.encoding=US-ASCII",
-                        GarbledFolder.class.getName(),
-                        what,
-                        directory.toString())
+        return Jdk.java("-Dstdout.encoding=US-ASCII", GarbledFolder.class.getName(), what, directory.toString())
                 .with("LC_ALL", locale)
                 .run()
                 .succeeded();
@@ -42,15 +37,9 @@ final class GarbledFolder {
             System.out.println(
                     Files.exists(data.resolve(SNAPSHOT))
                             ? "found"
-                            : "new in " + escaped(data.getFileName().toString()));
+                            : "new in " + ConfigText.escaped(data.getFileName().toString()));
         } catch (InvalidConfigException e) {
             System.out.println(e.getMessage());
         }
-    }
-
-    private static String escaped(String name) {
-        StringBuilder escaped = new StringBuilder();
-        name.chars().forEach(letter -> escaped.append(String.format("\\u%04x", letter)));
-        return escaped.toString();
     }
 }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,22 +61,14 @@ final class StorageThreadTest {
 
     @Test
     void queuedTxnsShareOneFlush() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.Append(txn(1, 2))));
-        storage.add(List.of(new Effect.Append(txn(1, 3))));
-        carryOut();
+        carryOut(append(1, 1), append(1, 2), append(1, 3));
 
         assertThat(told).containsExactly(new Event.LogFlushed(Zxid.of(1, 3)));
     }
 
     @Test
     void otherCommandsStayInOrderWithTxns() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.SaveEpochs(2, 1)));
-        storage.add(List.of(new Effect.Append(txn(1, 2))));
-        storage.add(List.of(new Effect.Append(txn(1, 3))));
-        storage.add(List.of(new Effect.SaveEpochs(2, 2)));
-        carryOut();
+        carryOut(append(1, 1), new Effect.SaveEpochs(2, 1), append(1, 2), append(1, 3), new Effect.SaveEpochs(2, 2));
 
         assertThat(told)
                 .containsExactly(
@@ -87,10 +80,7 @@ final class StorageThreadTest {
 
     @Test
     void flushedTxnsSurviveARestart() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.Append(txn(1, 2))));
-        storage.add(List.of(new Effect.SaveEpochs(3, 1)));
-        carryOut();
+        carryOut(append(1, 1), append(1, 2), new Effect.SaveEpochs(3, 1));
         directory.close();
 
         directory = DataDirectory.open(new RealDisk(), dataDir, dataDir, StorageSettings.defaults());
@@ -103,12 +93,12 @@ final class StorageThreadTest {
 
     @Test
     void aTruncationReturnsTheRemainingState() throws InterruptedException {
-        storage.add(List.of(new Effect.SaveEpochs(2, 2)));
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.Append(txn(1, 2))));
-        storage.add(List.of(new Effect.TruncateLog(Zxid.of(1, 1))));
-        storage.add(List.of(new Effect.Append(txn(2, 1))));
-        carryOut();
+        carryOut(
+                new Effect.SaveEpochs(2, 2),
+                append(1, 1),
+                append(1, 2),
+                new Effect.TruncateLog(Zxid.of(1, 1)),
+                append(2, 1));
 
         List<Event> results = told.stream().distinct().toList();
         assertThat(results).hasSize(5);
@@ -122,9 +112,7 @@ final class StorageThreadTest {
 
     @Test
     void aTruncationToATxnThatIsNotThereIsRefused() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(2, 1))));
-        storage.add(List.of(new Effect.TruncateLog(Zxid.of(1, 7))));
-        carryOut();
+        carryOut(append(2, 1), new Effect.TruncateLog(Zxid.of(1, 7)));
 
         assertThat(told).contains(new Event.TruncationRefused(Zxid.of(1, 7)));
         assertThat(exitCodes).isEmpty();
@@ -132,10 +120,7 @@ final class StorageThreadTest {
 
     @Test
     void anInstalledSnapshotReplacesTheHistory() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.InstallSnapshot(treeAt(5, 7))));
-        storage.add(List.of(new Effect.Append(txn(5, 8))));
-        carryOut();
+        carryOut(append(1, 1), new Effect.InstallSnapshot(treeAt(5, 7)), append(5, 8));
 
         assertThat(told.stream().distinct())
                 .containsExactly(
@@ -147,10 +132,7 @@ final class StorageThreadTest {
 
     @Test
     void aSnapshotBeginsANewLogFileAndIsWrittenMeanwhile() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.TakeSnapshot(treeAt(1, 1))));
-        storage.add(List.of(new Effect.Append(txn(1, 2))));
-        carryOut();
+        carryOut(append(1, 1), new Effect.TakeSnapshot(treeAt(1, 1)), append(1, 2));
         snapshots.stop(Eventually.TIMEOUT);
 
         assertThat(told).contains(new Event.SnapshotTaken(Zxid.of(1, 1)), new Event.LogFlushed(Zxid.of(1, 2)));
@@ -159,9 +141,7 @@ final class StorageThreadTest {
 
     @Test
     void aTxnThatDoesNotFollowTheLastEndsTheServer() throws InterruptedException {
-        storage.add(List.of(new Effect.Append(txn(1, 1))));
-        storage.add(List.of(new Effect.Append(txn(1, 3))));
-        carryOut();
+        carryOut(append(1, 1), append(1, 3));
 
         assertThat(exitCodes).containsExactly(1);
         assertThat(told).isEmpty();
@@ -186,8 +166,7 @@ final class StorageThreadTest {
             LoggedTxn txn = Txns.create(Zxid.of(1, counter), "/t" + counter, "x".repeat(1 << 19));
             tree = tree.apply(txn.header(), txn.txn()).tree();
         }
-        storage.add(List.of(new Effect.InstallSnapshot(tree)));
-        carryOut();
+        carryOut(new Effect.InstallSnapshot(tree));
 
         assertThat(told.getLast()).isEqualTo(new Event.SnapshotInstalled(tree.zxid()));
         assertThat(told.subList(0, told.size() - 1))
@@ -198,8 +177,7 @@ final class StorageThreadTest {
     @Test
     void failedSnapshotIsNotFatal() throws Exception {
         Files.createDirectories(dataDir.resolve("version-2/unfinished-snapshot.100000001/obstacle"));
-        storage.add(List.of(new Effect.Append(txn(1, 1)), new Effect.TakeSnapshot(treeAt(1, 1))));
-        carryOut();
+        carryOut(append(1, 1), new Effect.TakeSnapshot(treeAt(1, 1)));
         snapshots.stop(Eventually.TIMEOUT);
 
         assertThat(exitCodes).isEmpty();
@@ -220,7 +198,8 @@ final class StorageThreadTest {
         assertThat(names()).contains("snapshot.100000001").doesNotContain("snapshot.1");
     }
 
-    private void carryOut() throws InterruptedException {
+    private void carryOut(Effect.StorageCommand... commands) throws InterruptedException {
+        Stream.of(commands).forEach(command -> storage.add(List.of(command)));
         storage.start();
         storage.stop();
     }
@@ -236,5 +215,9 @@ final class StorageThreadTest {
 
     private static LoggedTxn txn(long epoch, long counter) {
         return Txns.create(Zxid.of(epoch, counter), "/t" + counter, "x");
+    }
+
+    private static Effect.Append append(long epoch, long counter) {
+        return new Effect.Append(txn(epoch, counter));
     }
 }

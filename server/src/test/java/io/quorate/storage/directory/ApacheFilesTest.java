@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Variants;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -177,7 +178,7 @@ class ApacheFilesTest {
         byte[] bytes = compressed.toByteArray();
         assertThat(new SnappyStream(new ByteArrayInputStream(bytes)).readAllBytes())
                 .isEqualTo(content);
-        for (int i = 0; i < 2000; i++) {
+        for (int i = 0; i < (Variants.ALL ? 2000 : 200); i++) {
             byte[] damaged = Arrays.copyOf(bytes, i % 3 == 0 ? random.nextInt(bytes.length) : bytes.length);
             if (damaged.length > 0) {
                 damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));

@@ -2,21 +2,23 @@ package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Variants;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a fixed workload and crashes it at each disk operation in turn. Whatever happens to unsynced data,
 /// recovery must succeed, find all acknowledged txns, and find no truncated ones.
 class CrashTest {
-    private final long operations = countOperations();
+    private static final long OPERATIONS = countOperations();
 
     @Test
     void acknowledgedStateSurvivesAPowerFailureAtAnyPoint() {
-        for (int end = 1; end <= operations; end++) {
+        for (int end = 1; end <= OPERATIONS; end++) {
             for (Unsynced unsynced : Unsynced.values()) {
                 FixedWorkload workload = runUntilPowerLoss(end);
                 workload.disk().crash(new Random(end), unsynced);
@@ -26,8 +28,9 @@ class CrashTest {
     }
 
     @Test
+    @Tag("long")
     void acknowledgedStateSurvivesPartialLossOfUnsyncedData() {
-        for (int end = 1; end <= operations; end++) {
+        for (int end = 1; end <= OPERATIONS; end++) {
             for (int seed = 0; seed < 3; seed++) {
                 FixedWorkload workload = runUntilPowerLoss(end);
                 workload.disk().crash(new Random(seed * 1000L + end), Unsynced.EITHER);
@@ -39,7 +42,7 @@ class CrashTest {
     @Test
     void recoverySurvivesAnotherPowerFailure() {
         Random random = new Random(7);
-        for (int end = 1; end <= operations; end++) {
+        for (int end = 1; end <= OPERATIONS; end++) {
             FixedWorkload workload = runUntilPowerLoss(end);
             workload.disk().crash(random, Unsynced.EITHER);
             for (int failure = 1; failure <= 8; failure++) {
@@ -53,8 +56,8 @@ class CrashTest {
     @Test
     void recoveryAfterAKillSurvivesAPowerFailure() {
         Random random = new Random(8);
-        for (int end = 1; end <= operations; end++) {
-            for (int failure = 1; failure <= 8; failure++) {
+        for (int end = 1; end <= OPERATIONS; end++) {
+            for (int failure : Variants.upTo(8, end)) {
                 FixedWorkload workload = runUntilKilled(end, random);
                 workload.disk().restartProcess();
                 losePowerDuringStart(workload, failure, random);
@@ -73,7 +76,7 @@ class CrashTest {
 
     @Test
     void stateRecoveredAfterADiskErrorIsDurable() {
-        for (int end = 1; end <= operations; end++) {
+        for (int end = 1; end <= OPERATIONS; end++) {
             FixedWorkload workload = new FixedWorkload();
             workload.disk().failFromOperation(end);
             try {

@@ -8,12 +8,10 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
-import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,8 @@ class CutEpochTest {
     private static final Effect.SaveRoster SAVE_ROSTER =
             new Effect.SaveRoster(new Roster(0, Set.of(new ServerId(1)), Map.of(), 1234));
 
-    private final FaultyDisk disk = new FaultyDisk();
+    private final MemoryDirectory server = new MemoryDirectory();
+    private final FaultyDisk disk = server.disk;
 
     @ParameterizedTest
     @CsvSource({"26, 24, 23, 1", "10, 10, 1, 1", "100201, 100201, 100200, 1", "100201, 100201, 100200, 5"})
@@ -36,7 +35,7 @@ class CutEpochTest {
         fill(accepted, current, lastEpoch);
         cutCurrent(digits);
 
-        assertThat(run().rejoin()).isEqualTo(Rejoin.DAMAGED);
+        assertThat(server.run().rejoin()).isEqualTo(Rejoin.DAMAGED);
         assertThat(disk.contentOf(CURRENT)).hasSize(digits);
     }
 
@@ -64,7 +63,7 @@ class CutEpochTest {
         fill(2, 2, 2);
         disk.put(ACCEPTED, "2".getBytes(US_ASCII));
         disk.put(CURRENT, "2".getBytes(US_ASCII));
-        run(new Effect.SaveEpochs(26, 2));
+        server.run(new Effect.SaveEpochs(26, 2));
 
         assertVotesWith(2);
     }
@@ -76,7 +75,7 @@ class CutEpochTest {
         disk.put(CURRENT, "2".getBytes(US_ASCII));
         disk.delete(DATA.resolve(RejoinFiles.ROSTER));
 
-        assertThat(run(SAVE_ROSTER).rejoin()).isEqualTo(Rejoin.NONE);
+        assertThat(server.run(SAVE_ROSTER).rejoin()).isEqualTo(Rejoin.NONE);
         assertVotesWith(2);
     }
 
@@ -86,11 +85,11 @@ class CutEpochTest {
         fill(accepted, current, current);
         disk.put(ACCEPTED, Arrays.copyOf(disk.contentOf(ACCEPTED), digits));
 
-        Recovered found = run(new Effect.SaveRejoin(Rejoin.DAMAGED));
+        Recovered found = server.run(new Effect.SaveRejoin(Rejoin.DAMAGED));
 
         assertThat(found.rejoin()).isEqualTo(Rejoin.DAMAGED);
         assertThat(found.acceptedEpoch()).isZero();
-        assertThat(run().acceptedEpoch()).isZero();
+        assertThat(server.run().acceptedEpoch()).isZero();
     }
 
     @ParameterizedTest
@@ -107,13 +106,13 @@ class CutEpochTest {
         fill(26, 2, 2);
         assertThat(disk.exists(DATA.resolve(EpochFiles.ACCEPTED_COPY))).isTrue();
 
-        run(new Effect.SaveEpochs(26, 26));
+        server.run(new Effect.SaveEpochs(26, 26));
 
         assertThat(disk.exists(DATA.resolve(EpochFiles.ACCEPTED_COPY))).isFalse();
     }
 
     private void fill(long accepted, long current, long lastEpoch) {
-        run(new Effect.SaveEpochs(accepted, current), SAVE_ROSTER, new Effect.Append(Txns.at(lastEpoch, 1)));
+        server.run(new Effect.SaveEpochs(accepted, current), SAVE_ROSTER, new Effect.Append(Txns.at(lastEpoch, 1)));
     }
 
     private void cutCurrent(int length) {
@@ -122,19 +121,9 @@ class CutEpochTest {
 
     private void assertVotesWith(long currentEpoch) {
         for (int start = 0; start < 2; start++) {
-            Recovered found = run();
+            Recovered found = server.run();
             assertThat(found.rejoin()).isEqualTo(Rejoin.NONE);
             assertThat(found.currentEpoch()).isEqualTo(currentEpoch);
-        }
-    }
-
-    /// Starts a server that may heal, executes the commands, and stops it.
-    private Recovered run(Effect.StorageCommand... commands) {
-        Path data = Path.of("/data");
-        try (DataDirectory directory = DataDirectory.open(disk, data, data, MemoryDirectory.settings(true, false))) {
-            Recovered found = StorageWork.recover(directory, true);
-            new StorageWork(directory, null, directory::writeSnapshot, _ -> {}).execute(List.of(commands));
-            return found;
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Variants;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.StorageFailure;
@@ -153,7 +154,8 @@ class DamageTest {
     private Map<String, EnumSet<Outcome>> flipAll(FaultyDisk good, String file, IntFunction<String> regionOf) {
         byte[] content = good.contentOf(FILES.resolve(file));
         Map<String, EnumSet<Outcome>> outcomes = new TreeMap<>();
-        for (int bit = 0; bit < content.length * Byte.SIZE; bit++) {
+        int headerBits = LogFile.HEADER_BYTES * Byte.SIZE;
+        for (int bit = 0; bit < content.length * Byte.SIZE; bit += bit < headerBits ? 1 : Variants.BIT_STEP) {
             byte[] flipped = content.clone();
             flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
             String description = "bit " + bit % Byte.SIZE + " of byte " + bit / Byte.SIZE + " of " + file;

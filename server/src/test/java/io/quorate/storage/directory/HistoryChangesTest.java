@@ -155,9 +155,7 @@ class HistoryChangesTest {
     void anInstalledSnapshotReplacesAllFiles() {
         writeThreeFiles();
         directory.snapshot();
-        List<LoggedTxn> others = new ArrayList<>(LongStream.rangeClosed(1, 9)
-                .mapToObj(counter -> Txns.at(1, counter))
-                .toList());
+        List<LoggedTxn> others = new ArrayList<>(Txns.upTo(9));
         others.add(Txns.at(3, 1));
         try (DataDirectory data = directory.start()) {
             data.log().append(Txns.at(2, 4));

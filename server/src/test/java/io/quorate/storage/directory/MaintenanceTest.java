@@ -1,5 +1,6 @@
 package io.quorate.storage.directory;
 
+import static io.quorate.storage.directory.TestTrees.treeUpTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -8,7 +9,6 @@ import io.quorate.storage.log.HistoryReader;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
-import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -200,11 +199,5 @@ class MaintenanceTest {
 
         FileDamage damage = new FileCheck(server.data, _ -> {}).near(suspects.getFirst());
         assertThat(Objects.requireNonNull(damage).problem()).contains("log.100000004");
-    }
-
-    private static Tree treeUpTo(long counter) {
-        return TestTrees.after(LongStream.rangeClosed(1, counter)
-                .mapToObj(each -> Txns.at(1, each))
-                .toList());
     }
 }

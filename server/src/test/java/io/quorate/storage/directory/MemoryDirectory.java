@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Recovered;
+import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
@@ -16,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.assertj.core.api.ThrowableAssertAlternative;
 
 /// A data directory on an in-memory disk, which tests open, close and tamper with.
 final class MemoryDirectory {
@@ -53,6 +55,18 @@ final class MemoryDirectory {
         }
     }
 
+    /// Starts a server that may heal, executes the commands, and stops it.
+    Recovered run(Effect.StorageCommand... commands) {
+        return run(open(), commands);
+    }
+
+    static Recovered run(DataDirectory directory, Effect.StorageCommand... commands) {
+        Recovered found = StorageWork.recover(directory, true);
+        new StorageWork(directory, null, directory::writeSnapshot, _ -> {}).execute(List.of(commands));
+        directory.close();
+        return found;
+    }
+
     /// Appends one small txn per counter, in a new log file.
     void append(long epoch, long from, long to) {
         try (DataDirectory data = start()) {
@@ -77,9 +91,9 @@ final class MemoryDirectory {
         assertThat(purge.execute()).isNotEmpty();
     }
 
-    /// Asserts that recovery fails.
-    ThrowableAssertAlternative<StorageFailure> assertRefused() {
-        return assertThatExceptionOfType(StorageFailure.class).isThrownBy(this::load);
+    /// Asserts that recovery fails, with all of `parts` in the message.
+    void assertRefused(String... parts) {
+        assertThatExceptionOfType(StorageFailure.class).isThrownBy(this::load).withMessageContainingAll(parts);
     }
 
     void truncate(Zxid zxid) throws MissingZxidException {

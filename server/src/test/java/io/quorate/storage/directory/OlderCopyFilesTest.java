@@ -9,7 +9,6 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
-import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import java.io.IOException;
@@ -28,18 +27,19 @@ final class OlderCopyFilesTest {
             Map.of(new ServerId(2), new Progress.Mark(Zxid.of(3, 4), 5)),
             List.of(new Progress.EpochStart(3, Zxid.of(1, 9), 6)));
 
-    private final FaultyDisk disk = new FaultyDisk();
+    private final MemoryDirectory server = new MemoryDirectory();
+    private final FaultyDisk disk = server.disk;
 
     @Test
     void aShorterProgressOverwritesALongerOne() throws IOException {
         Progress shorter = new Progress(PROGRESS.marks(), List.of());
-        try (DataDirectory directory = open()) {
+        try (DataDirectory directory = server.open()) {
             directory.progress().write(PROGRESS);
             assertThat(directory.progress().read()).isEqualTo(PROGRESS);
             directory.progress().write(shorter);
         }
 
-        assertThat(run().progress()).isEqualTo(shorter);
+        assertThat(server.run().progress()).isEqualTo(shorter);
     }
 
     @Test
@@ -58,26 +58,27 @@ final class OlderCopyFilesTest {
     @Test
     void theRosterKeepsTheTimeOfJoining() {
         Roster roster = new Roster(0, Set.of(), Map.of(), 1, 2, 3);
-        run(new Effect.SaveRoster(roster));
+        server.run(new Effect.SaveRoster(roster));
 
-        assertThat(run().roster()).isEqualTo(roster);
+        assertThat(server.run().roster()).isEqualTo(roster);
     }
 
     @Test
     void anOlderCopyStaysOneUntilTheOperatorDeclaresItIntended() {
-        run(new Effect.SaveEpochs(1, 1), new Effect.Append(Txns.at(1, 1)), new Effect.SaveRejoin(Rejoin.OUTDATED));
-        assertThat(run().rejoin()).isEqualTo(Rejoin.OUTDATED);
+        server.run(
+                new Effect.SaveEpochs(1, 1), new Effect.Append(Txns.at(1, 1)), new Effect.SaveRejoin(Rejoin.OUTDATED));
+        assertThat(server.run().rejoin()).isEqualTo(Rejoin.OUTDATED);
 
         disk.put(DATA.resolve("initialize"), new byte[0]);
 
-        Recovered found = run();
+        Recovered found = server.run();
         assertThat(found.rejoin()).isEqualTo(Rejoin.NONE);
         assertThat(found.declaredNew()).isTrue();
     }
 
     @Test
     void onlyTheInstallationAfterTheNoteKeepsTheOldFiles() throws IOException {
-        run(
+        server.run(
                 new Effect.SaveEpochs(2, 1),
                 new Effect.Append(Txns.at(1, 1)),
                 new Effect.KeepLostWrites(Zxid.of(1, 1), Zxid.of(2, 5)),
@@ -90,26 +91,13 @@ final class OlderCopyFilesTest {
                         "replaced-200000005-lostWrites",
                         "replaced-200000005-log.100000001",
                         "replaced-200000005-snapshot.0");
-        try (DataDirectory directory = open()) {
+        try (DataDirectory directory = server.open()) {
             LostWrites lost = directory.lostWrites();
             lost.refresh();
             assertThat(lost.keptFiles()).isEqualTo("/data/version-2/replaced-200000005-*");
             disk.delete(FILES.resolve("replaced-200000005-lostWrites"));
             lost.refresh();
             assertThat(lost.keptFiles()).isNull();
-        }
-    }
-
-    private DataDirectory open() {
-        return DataDirectory.open(disk, DATA, DATA, MemoryDirectory.settings(true, false));
-    }
-
-    /// Starts a server that may heal, executes the commands, and stops it.
-    private Recovered run(Effect.StorageCommand... commands) {
-        try (DataDirectory directory = open()) {
-            Recovered found = StorageWork.recover(directory, true);
-            new StorageWork(directory, null, directory::writeSnapshot, _ -> {}).execute(List.of(commands));
-            return found;
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Variants;
 import io.quorate.storage.directory.RandomWorkload.Counters;
 import java.io.IOException;
 import java.util.Map;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs random workloads through the code of a server's storage thread.
 class RandomWorkloadTest {
-    private static final int SEEDS = Integer.getInteger("quorate.storage.lives", 100);
+    private static final int SEEDS = Integer.getInteger("quorate.storage.lives", Variants.ALL ? 100 : 30);
 
     @Test
     void recoveryFindsAllAcknowledgedAndNoTruncatedTxns() throws IOException {

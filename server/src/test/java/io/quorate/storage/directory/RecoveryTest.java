@@ -87,7 +87,7 @@ class RecoveryTest {
     @Test
     void aLogWithoutASnapshotIsRefused() {
         empty.putLog(Txns.at(0, 1), Txns.at(0, 2));
-        empty.assertRefused().withMessageContaining("zookeeper.snapshot.trust.empty=true");
+        empty.assertRefused("zookeeper.snapshot.trust.empty=true");
 
         empty.settings = MemoryDirectory.settings(true, true);
         assertThat(empty.load().lastLogged()).isEqualTo(Zxid.of(0, 2));
@@ -112,24 +112,20 @@ class RecoveryTest {
     @Test
     void aGapWithinAnEpochIsRefused() {
         directory.putLog(Txns.at(1, 1), Txns.at(1, 2), Txns.at(1, 4));
-        directory
-                .assertRefused()
-                .withMessageContaining("log.100000001")
-                .withMessageContaining("0x100000004 after 0x100000002: txns are missing")
-                .withMessageContaining("at byte ");
+        directory.assertRefused("log.100000001", "0x100000004 after 0x100000002: txns are missing", "at byte ");
     }
 
     @Test
     void aGapBetweenSnapshotAndLogIsRefused() {
         directory.putLog(Txns.at(1, 2));
-        directory.assertRefused().withMessageContaining("0x100000002 after 0x0: txns are missing");
+        directory.assertRefused("0x100000002 after 0x0: txns are missing");
     }
 
     @Test
     void anEpochThatDoesNotBeginWithItsFirstTxnIsRefused() {
         directory.putLog(Txns.at(1, 1));
         directory.putLog(Txns.at(2, 2));
-        directory.assertRefused().withMessageContaining("0x200000002 after 0x100000001: txns are missing");
+        directory.assertRefused("0x200000002 after 0x100000001: txns are missing");
     }
 
     @Test
@@ -149,7 +145,7 @@ class RecoveryTest {
     @Test
     void anotherTxnWithAZxidThatWasUsedIsRefused() {
         directory.putLog(Txns.at(1, 1), Txns.at(1, 2), Txns.create(Zxid.of(1, 2), "/other", ""));
-        directory.assertRefused().withMessageContaining("a second txn 0x100000002");
+        directory.assertRefused("a second txn 0x100000002");
     }
 
     /// Otherwise the server would continue in a new file that sorts before this one at the next start.
@@ -158,7 +154,7 @@ class RecoveryTest {
         directory.append(1, 1, 3);
         directory.append(2, 1, 2);
         directory.rename("log.200000001", "log.300000001");
-        directory.assertRefused().withMessageContaining("begins with the txn 0x200000001, expected 0x300000001");
+        directory.assertRefused("begins with the txn 0x200000001, expected 0x300000001");
     }
 
     @Test
@@ -173,7 +169,7 @@ class RecoveryTest {
     @Test
     void aTxnThatCannotBeReadIsRefused() {
         directory.putLog(withUnknownType(Txns.at(1, 1)));
-        directory.assertRefused().withMessageContaining("cannot be read").withMessageContaining("at byte 16");
+        directory.assertRefused("cannot be read", "at byte 16");
     }
 
     private static LoggedTxn withUnknownType(LoggedTxn txn) {
@@ -258,10 +254,7 @@ class RecoveryTest {
         directory.snapshot();
         directory.delete("log.100000005");
         directory.damage("snapshot.100000006");
-        directory
-                .assertRefused()
-                .withMessageContaining("snapshot.100000006 in ")
-                .withMessageContaining("the log after the older snapshot at 0x0 does not reach it");
+        directory.assertRefused("snapshot.100000006 in ", "the log after the older snapshot at 0x0 does not reach it");
     }
 
     @Test
@@ -277,10 +270,10 @@ class RecoveryTest {
     @Test
     void withoutAnyReadableSnapshotTheStartIsRefused() {
         directory.damage("snapshot.0");
-        directory.assertRefused().withMessageContaining("none of the snapshots in /data/version-2 can be read");
+        directory.assertRefused("none of the snapshots in /data/version-2 can be read");
         directory.write("snapshot.5", new byte[20]);
         directory.delete("snapshot.0");
-        directory.assertRefused().withMessageContaining("none of the snapshots in /data/version-2 is complete");
+        directory.assertRefused("none of the snapshots in /data/version-2 is complete");
     }
 
     @Test
@@ -319,15 +312,13 @@ class RecoveryTest {
     void aLoggedTxnAboveTheAcceptedEpochIsRefused() {
         directory.putLog(Txns.at(4, 1));
         directory.write("acceptedEpoch", "3");
-        directory
-                .assertRefused()
-                .withMessageContaining("/data/version-2/acceptedEpoch contains 3, expected at least 4");
+        directory.assertRefused("/data/version-2/acceptedEpoch contains 3, expected at least 4");
     }
 
     @Test
     void aMissingAcceptedEpochIsRefused() {
         directory.delete("acceptedEpoch");
-        directory.assertRefused().withMessageContaining("/data/version-2/acceptedEpoch is missing although");
+        directory.assertRefused("/data/version-2/acceptedEpoch is missing although");
     }
 
     @Test
@@ -339,10 +330,7 @@ class RecoveryTest {
         assertThat(directory.text("currentEpoch")).startsWith("5\n");
         String changed = directory.text("currentEpoch").replaceFirst("5", "7");
         directory.write("currentEpoch", changed);
-        directory
-                .assertRefused()
-                .withMessageContaining("/data/version-2/currentEpoch contains '7'")
-                .withMessageContaining("checksum");
+        directory.assertRefused("/data/version-2/currentEpoch contains '7'", "checksum");
         directory.write("currentEpoch", "7");
         directory.load();
     }
@@ -350,12 +338,9 @@ class RecoveryTest {
     @Test
     void anAcceptedEpochWithoutAHistoryIsRefused() {
         directory.delete("snapshot.0");
-        directory
-                .assertRefused()
-                .withMessageContaining("neither a snapshot in /data/version-2 nor a log")
-                .withMessageContaining("accepted epoch 9");
+        directory.assertRefused("neither a snapshot in /data/version-2 nor a log", "accepted epoch 9");
         directory.disk.put(MARKER, new byte[0]);
-        directory.assertRefused().withMessageContaining("accepted epoch 9");
+        directory.assertRefused("accepted epoch 9");
     }
 
     @Test
@@ -364,26 +349,22 @@ class RecoveryTest {
         directory.append(1, 5, 7);
         directory.append(2, 1, 3);
         directory.delete("log.100000005");
-        directory
-                .assertRefused()
-                .withMessageContaining("log.200000001 was created when the log ended at 0x100000007")
-                .withMessageContaining("the earlier files end at 0x100000004");
+        directory.assertRefused(
+                "log.200000001 was created when the log ended at 0x100000007", "the earlier files end at 0x100000004");
     }
 
     @Test
     void anAcceptedEpochBelowTheCurrentOneIsRefused() {
         directory.write("acceptedEpoch", "3");
         directory.write("currentEpoch", "5");
-        directory
-                .assertRefused()
-                .withMessageContaining("/data/version-2/acceptedEpoch contains 3, expected at least 5");
+        directory.assertRefused("/data/version-2/acceptedEpoch contains 3, expected at least 5");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "one", "-1", "99999999999999999999"})
     void anInvalidEpochIsRefused(String text) {
         directory.write("currentEpoch", text);
-        directory.assertRefused().withMessageContaining("/data/version-2/currentEpoch contains '" + text + "'");
+        directory.assertRefused("/data/version-2/currentEpoch contains '" + text + "'");
     }
 
     @Test
@@ -407,16 +388,13 @@ class RecoveryTest {
         }
         StorageSettings large = directory.settings;
         directory.settings = MemoryDirectory.settings(true, false);
-        directory
-                .assertRefused()
-                .withMessageContaining("is not damaged")
-                .withMessageContaining("-Djute.maxbuffer=4194304");
+        directory.assertRefused("is not damaged", "-Djute.maxbuffer=4194304");
 
         directory.settings = large;
         directory.snapshot();
         directory.append(1, 5, 6);
         directory.settings = MemoryDirectory.settings(true, false);
-        directory.assertRefused().withMessageContaining("-Djute.maxbuffer=4194304");
+        directory.assertRefused("-Djute.maxbuffer=4194304");
         directory.settings = large;
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 6));
     }

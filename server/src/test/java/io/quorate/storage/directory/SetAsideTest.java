@@ -1,5 +1,6 @@
 package io.quorate.storage.directory;
 
+import static io.quorate.storage.directory.TestTrees.treeUpTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -15,7 +16,6 @@ import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
-import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// The disk of a server that may heal from its peers. It has a separate `dataLogDir`, two snapshots and two logs.
@@ -282,11 +281,7 @@ class SetAsideTest {
 
     /// Starts the server, executes the commands, and stops it.
     private Recovered run(Effect.StorageCommand... commands) {
-        DataDirectory directory = open();
-        Recovered found = StorageWork.recover(directory, true);
-        new StorageWork(directory, null, directory::writeSnapshot, _ -> {}).execute(List.of(commands));
-        directory.close();
-        return found;
+        return MemoryDirectory.run(open(), commands);
     }
 
     private static void untilStopped(Runnable work) {
@@ -303,12 +298,6 @@ class SetAsideTest {
 
     private static Effect.Append append(long counter) {
         return new Effect.Append(Txns.at(1, counter));
-    }
-
-    private static Tree treeUpTo(long counter) {
-        return TestTrees.after(LongStream.rangeClosed(1, counter)
-                .mapToObj(each -> Txns.at(1, each))
-                .toList());
     }
 
     private void flip(Path file) {

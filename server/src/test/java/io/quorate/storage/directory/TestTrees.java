@@ -28,4 +28,8 @@ final class TestTrees {
         recover(data);
         return data;
     }
+
+    static Tree treeUpTo(long counter) {
+        return after(Txns.upTo(counter));
+    }
 }

@@ -3,6 +3,7 @@ package io.quorate.storage.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.quorate.Variants;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.StorageFailure;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,9 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TornLogTest {
     private static final Path LOG = Path.of("/data/version-2/log.100000001");
 
-    private final List<LoggedTxn> history = LongStream.rangeClosed(1, 5)
-            .mapToObj(counter -> Txns.at(1, counter))
-            .toList();
+    private final List<LoggedTxn> history = Txns.upTo(5);
     private final byte[] good = logOf(history);
     private final int lastRecord = logOf(history.subList(0, 4)).length;
 
@@ -76,11 +74,7 @@ class TornLogTest {
     void aWrongMagicNumberRefusesTheStart() {
         byte[] foreign = good.clone();
         foreign[0] = 'X';
-        directoryWith(foreign)
-                .assertRefused()
-                .withMessageContaining(LOG.toString())
-                .withMessageContaining("0x584b4c47, expected 0x5a4b4c47")
-                .withMessageContaining("at byte 0");
+        directoryWith(foreign).assertRefused(LOG.toString(), "0x584b4c47, expected 0x5a4b4c47", "at byte 0");
     }
 
     @Test
@@ -88,16 +82,12 @@ class TornLogTest {
         byte[] changed = good.clone();
         int second = logOf(history.subList(0, 1)).length;
         changed[second + 40] ^= 1;
-        directoryWith(changed)
-                .assertRefused()
-                .withMessageContaining(LOG.toString())
-                .withMessageContaining("checksum")
-                .withMessageContaining("at byte " + second);
+        directoryWith(changed).assertRefused(LOG.toString(), "checksum", "at byte " + second);
     }
 
     @Test
     void noChangedBitMakesATxnDisappear() {
-        for (int bit = LogFile.HEADER_BYTES * 8; bit < good.length * 8; bit++) {
+        for (int bit = LogFile.HEADER_BYTES * 8; bit < good.length * 8; bit += Variants.BIT_STEP) {
             assertRefused(good, bit % 3 == 0 ? 50_000 : good.length, bit);
         }
     }
@@ -110,7 +100,7 @@ class TornLogTest {
         int head = logOf(List.of(Txns.create(Zxid.of(1, 1), "/first", ""))).length;
         LoggedTxn first = Txns.create(Zxid.of(1, 1), "/first", "x".repeat(1024 - bytesBefore - head));
         byte[] log = logOf(List.of(first, Txns.at(1, 2), Txns.at(1, 3)));
-        for (int bit = (1024 - bytesBefore) * 8; bit < log.length * 8; bit++) {
+        for (int bit = (1024 - bytesBefore) * 8; bit < log.length * 8; bit += Variants.BIT_STEP) {
             assertRefused(log, 20_000, bit);
         }
     }
@@ -121,7 +111,7 @@ class TornLogTest {
         LoggedTxn zeros = Txns.create(Zxid.of(1, 2), "/zeros", "\0".repeat(2000));
         byte[] log = logOf(List.of(Txns.at(1, 1), zeros, Txns.at(1, 3), Txns.at(1, 4)));
         int begin = logOf(List.of(Txns.at(1, 1))).length;
-        for (int bit = begin * 8; bit < (begin + 2200) * 8; bit += 3) {
+        for (int bit = begin * 8; bit < (begin + 2200) * 8; bit += 3 * Variants.BIT_STEP) {
             assertRefused(log, 20_000, bit);
         }
     }
@@ -136,9 +126,7 @@ class TornLogTest {
 
     @Test
     void missingSectorsOfTheLastBatchAreATornTail() {
-        List<LoggedTxn> many = LongStream.rangeClosed(1, 60)
-                .mapToObj(counter -> Txns.at(1, counter))
-                .toList();
+        List<LoggedTxn> many = Txns.upTo(60);
         byte[] log = logOf(many);
         for (int sector = 0; sector * 512 < log.length; sector++) {
             byte[] missing = Arrays.copyOf(log, 20_000);
@@ -159,7 +147,7 @@ class TornLogTest {
         LoggedTxn biggest = Txns.create(Zxid.of(1, 4), "/biggest", "z".repeat(1_000_000));
         byte[] log = logOf(List.of(Txns.at(1, 1), big, bigger, biggest));
         Arrays.fill(log, 1024, 1536, (byte) 0);
-        directoryWith(log).assertRefused().withMessageContaining("at byte ");
+        directoryWith(log).assertRefused("at byte ");
     }
 
     @Test
@@ -173,10 +161,7 @@ class TornLogTest {
     void aTornFileInTheMiddleRefusesTheStartIfATxnMayBeMissing() {
         MemoryDirectory directory = directoryWith(Arrays.copyOf(Arrays.copyOf(good, good.length - 3), 9000));
         directory.write("log.200000001", logOf(List.of(Txns.at(2, 1))));
-        directory
-                .assertRefused()
-                .withMessageContaining(LOG + " has a record that was cut off at byte " + lastRecord)
-                .withMessageContaining("a txn may be missing");
+        directory.assertRefused(LOG + " has a record that was cut off at byte " + lastRecord, "a txn may be missing");
     }
 
     private static int missingFrom(byte[] a, byte[] b) {

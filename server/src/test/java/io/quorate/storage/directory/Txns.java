@@ -15,6 +15,7 @@ import io.quorate.tree.Tree;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// Txns for tests, with the digests that a leader would give them.
 public final class Txns {
@@ -30,6 +31,11 @@ public final class Txns {
 
     public static LoggedTxn at(long epoch, long counter) {
         return at(Zxid.of(epoch, counter));
+    }
+
+    /// The first txns of epoch 1.
+    public static List<LoggedTxn> upTo(long counter) {
+        return LongStream.rangeClosed(1, counter).mapToObj(each -> at(1, each)).toList();
     }
 
     public static LoggedTxn create(Zxid zxid, String path, String data) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Variants;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.runtime.disk.TreeRecovery;
@@ -30,12 +31,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Crashes {@link FixedWorkload} at each disk operation, and starts Apache ZooKeeper on the files, without a start of
 /// Quorate in between. ZooKeeper must find all acknowledged txns and epochs.
 class WayBackTest {
-    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 8 : 1;
+    private static final int SEEDS = Variants.ALL ? 8 : 1;
+
+    static final List<Path> LOG_DIRECTORIES = Variants.ALL ? List.of(DATA, LOGS) : List.of(LOGS);
 
     @TempDir
     Path root;
@@ -54,7 +58,8 @@ class WayBackTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/data", "/logs"})
+    @FieldSource("LOG_DIRECTORIES")
+    @Tag("long")
     void zooKeeperStartsAfterAKill(Path dataLogDir) throws Exception {
         logDir = dataLogDir;
         for (long end = operations(); end > 0; end--) {
@@ -66,7 +71,7 @@ class WayBackTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/data", "/logs"})
+    @FieldSource("LOG_DIRECTORIES")
     void zooKeeperStartsAfterAPowerFailure(Path dataLogDir) throws Exception {
         logDir = dataLogDir;
         for (long end = operations(); end > 0; end--) {

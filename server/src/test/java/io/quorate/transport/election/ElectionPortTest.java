@@ -10,6 +10,7 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.replica.Event;
 import io.quorate.transport.Mailbox;
+import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.RawClient;
 import io.quorate.transport.RawPeer;
@@ -131,10 +132,7 @@ final class ElectionPortTest {
     @Test
     void allAddressesAreBoundAndAdvertised() throws Exception {
         InetSocketAddress second = new InetSocketAddress(InetAddress.getByName("127.0.0.2"), 0);
-        ElectionPort two = open(
-                new ElectionSettings(
-                        new ServerId(2), List.of(Loopback.ANY_PORT, second), List.of(), 1, 5_000, 10_000, false),
-                mailbox);
+        ElectionPort two = open(RawPeer.port(2, mailbox, Loopback.ANY_PORT, second));
         two.start();
         ElectionCodec.Hello hello = ElectionCodec.readHello(two.hello());
         assertThat(hello.addresses()).hasSize(2).element(1).asString().startsWith("127.0.0.2:");
@@ -157,10 +155,9 @@ final class ElectionPortTest {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port);
                 RawPeer four = new RawPeer(port)) {
-            three.send(RawClient.concat(
-                    RawPeer.hello(3, "127.0.0.1:3888", "[::1]:3888"), RawPeer.framed(notification(1))));
+            three.send(RawPeer.hello(3, "127.0.0.1:3888", "[::1]:3888"), RawPeer.framed(notification(1)));
             assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
-            four.send(RawClient.concat(RawPeer.hello(4), RawPeer.framed(notification(1))));
+            four.send(RawPeer.hello(4), RawPeer.framed(notification(1)));
             assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
         }
     }
@@ -169,7 +166,7 @@ final class ElectionPortTest {
     void aLostConnectionIsReported() throws Exception {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port)) {
-            three.send(RawClient.concat(RawPeer.hello(3), RawPeer.framed(notification(1))));
+            three.send(RawPeer.hello(3), RawPeer.framed(notification(1)));
             mailbox.next(Event.NotificationReceived.class);
         }
         assertThat(mailbox.next(Event.PeerLost.class).peer()).isEqualTo(new ServerId(3));
@@ -181,14 +178,14 @@ final class ElectionPortTest {
         int port = two.start();
         members(two, 3, Loopback.vacant());
         try (RawPeer first = new RawPeer(port)) {
-            first.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
+            first.send(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1)));
             mailbox.nextNotification();
             two.notify(new ServerId(3), notification(5));
             assertThat(first.readNotification()).isEqualTo(notification(5));
             try (RawPeer second = new RawPeer(port)) {
                 second.send(RawPeer.hello(3, "127.0.0.1:3888"));
                 assertThat(second.readNotification()).isEqualTo(notification(5));
-                assertThat(first.isClosed()).isTrue();
+                assertThat(first.isClosedSilently()).isTrue();
             }
         }
     }
@@ -204,7 +201,7 @@ final class ElectionPortTest {
                 var hello = woken.readHello();
                 assertThat(hello.server()).isEqualTo(new ServerId(2));
                 assertThat(hello.addresses()).containsExactly("127.0.0.1:" + port);
-                assertThat(woken.isClosed()).isTrue();
+                assertThat(woken.isClosedSilently()).isTrue();
             }
             // The hello is repeated until the peer dials back.
             try (RawPeer again = new RawPeer(three.accept())) {
@@ -248,7 +245,7 @@ final class ElectionPortTest {
         Runnable hello = () -> {
             try (RawPeer one = new RawPeer(port)) {
                 one.send(RawPeer.hello(1, "127.0.0.1:3888"));
-                assertThat(one.isClosed()).isTrue();
+                assertThat(one.isClosedSilently()).isTrue();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -269,13 +266,13 @@ final class ElectionPortTest {
         try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 RawPeer wakeUp = new RawPeer(port)) {
             wakeUp.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
-            assertThat(wakeUp.isClosed()).isTrue();
+            assertThat(wakeUp.isClosedSilently()).isTrue();
             try (RawPeer kept = new RawPeer(one.accept())) {
                 assertThat(kept.readHello().server()).isEqualTo(new ServerId(2));
                 // A second hello closes the connection, since it shows that the peer has lost it.
                 try (RawPeer again = new RawPeer(port)) {
                     again.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
-                    assertThat(kept.isClosed()).isTrue();
+                    assertThat(kept.isClosedSilently()).isTrue();
                     try (RawPeer next = new RawPeer(one.accept())) {
                         assertThat(next.readHello().server()).isEqualTo(new ServerId(2));
                     }
@@ -294,7 +291,7 @@ final class ElectionPortTest {
             two.notify(new ServerId(1), notification(1));
             try (RawPeer stranger = new RawPeer(port)) {
                 stranger.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
-                assertThat(stranger.isClosed()).isTrue();
+                assertThat(stranger.isClosedSilently()).isTrue();
             }
             // If the unknown server were dialed, that would happen before the known one is dialed.
             two.notify(new ServerId(0), notification(1));
@@ -310,15 +307,15 @@ final class ElectionPortTest {
 
     @Test
     void aSilentPeerTimesOutWithoutBlockingOthers() throws Exception {
-        ElectionPort two = open(
-                new ElectionSettings(new ServerId(2), List.of(Loopback.ANY_PORT), List.of(), 1, 5_000, 3_000, false),
-                mailbox);
+        var settings =
+                new ElectionSettings(new ServerId(2), List.of(Loopback.ANY_PORT), List.of(), 1, 5_000, 3_000, false);
+        ElectionPort two = open(new ElectionPort(settings, PeerSecurity.NONE, mailbox));
         int port = two.start();
         try (RawPeer silent = new RawPeer(port);
                 RawPeer three = new RawPeer(port)) {
-            three.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
+            three.send(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1)));
             mailbox.nextNotification();
-            assertThat(silent.isClosed()).isTrue();
+            assertThat(silent.isClosedSilently()).isTrue();
             // The timeout applies only to the hello.
             three.send(RawPeer.framed(notification(2)));
             assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
@@ -331,10 +328,10 @@ final class ElectionPortTest {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port);
                 RawPeer four = new RawPeer(port)) {
-            four.send(RawClient.concat(RawPeer.hello(4, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
+            four.send(RawPeer.hello(4, "127.0.0.1:3888"), RawPeer.framed(notification(1)));
             mailbox.nextNotification();
-            three.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawClient.length(length)));
-            assertThat(three.isClosed()).isTrue();
+            three.send(RawPeer.hello(3, "127.0.0.1:3888"), RawClient.length(length));
+            assertThat(three.isClosedSilently()).isTrue();
             four.send(RawPeer.framed(notification(2)));
             assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
         }
@@ -344,11 +341,11 @@ final class ElectionPortTest {
     void aMalformedNotificationIsIgnored() throws Exception {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port)) {
-            three.send(RawClient.concat(
+            three.send(
                     RawPeer.hello(3, "127.0.0.1:3888"),
                     RawClient.framed(new byte[36]),
                     RawClient.framed(new byte[] {1}),
-                    RawPeer.framed(notification(2))));
+                    RawPeer.framed(notification(2)));
             assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
         }
     }
@@ -358,18 +355,17 @@ final class ElectionPortTest {
         int port = open(2).start();
         try (RawPeer wrong = new RawPeer(port);
                 RawPeer impostor = new RawPeer(port)) {
-            wrong.send(RawClient.concat(RawClient.length(-1), RawClient.length(-1)));
-            assertThat(wrong.isClosed()).isTrue();
+            wrong.send(RawClient.length(-1), RawClient.length(-1));
+            assertThat(wrong.isClosedSilently()).isTrue();
             impostor.send(RawPeer.hello(2, "127.0.0.1:3888"));
-            assertThat(impostor.isClosed()).isTrue();
+            assertThat(impostor.isClosedSilently()).isTrue();
         }
     }
 
     @Test
     void busyPortIsReportedInOneSentence() throws Exception {
         InetSocketAddress taken = Loopback.at(open(1).start());
-        ElectionPort two = open(
-                new ElectionSettings(new ServerId(2), List.of(taken), List.of(), 1, 5_000, 10_000, false), mailbox);
+        ElectionPort two = open(2, taken, mailbox);
         assertThatThrownBy(two::start)
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for elections on ")
@@ -381,11 +377,10 @@ final class ElectionPortTest {
     }
 
     private ElectionPort open(long id, InetSocketAddress address, Mailbox inbox) {
-        return open(ElectionSettings.of(new ServerId(id), address, ""), inbox);
+        return open(RawPeer.port(id, inbox, address));
     }
 
-    private ElectionPort open(ElectionSettings settings, Mailbox inbox) {
-        ElectionPort port = new ElectionPort(settings, inbox);
+    private ElectionPort open(ElectionPort port) {
         opened.add(port);
         return port;
     }

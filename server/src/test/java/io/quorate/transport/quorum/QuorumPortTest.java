@@ -24,6 +24,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.runtime.disk.TreeReceiver;
 import io.quorate.transport.Mailbox;
+import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
@@ -533,6 +534,7 @@ final class QuorumPortTest {
     }
 
     private QuorumPort port(Mailbox mailbox, QuorumSettings settings) {
-        return new QuorumPort(loops, settings, mailbox, zxid -> new TreeReceiver(zxid, new TreeBuilder()));
+        return new QuorumPort(
+                loops, settings, PeerSecurity.NONE, mailbox, zxid -> new TreeReceiver(zxid, new TreeBuilder()));
     }
 }

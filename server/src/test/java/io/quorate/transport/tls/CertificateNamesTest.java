@@ -90,10 +90,7 @@ final class CertificateNamesTest {
         Channel connection = new Bootstrap()
                 .group(LOOPS)
                 .channel(NioSocketChannel.class)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {}
-                })
+                .handler(new ChannelInboundHandlerAdapter())
                 .connect(address)
                 .sync()
                 .channel();

@@ -1,4 +1,4 @@
-"""Fixtures for pytest that run `quorate test-server` (docs/test-server.md).
+"""Fixtures for pytest that run `quorate test-server` (docs/testing.md#other-languages).
 
 Copy this file into your tests as conftest.py, or name it: pytest_plugins = ["quorate_pytest"].
 

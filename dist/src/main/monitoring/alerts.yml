@@ -27,7 +27,7 @@ groups:
           description: >-
             The servers are down, have no leader, or cannot be scraped. Start the missing servers. If the majority is
             lost for good, run quorate recover on a survivor.
-          runbook: docs/runbooks.md#the-majority-is-lost
+          runbook: docs/troubleshooting.md#the-majority-is-lost
 
       - alert: QuorateServerDown
         expr: instance:quorate_up == 0
@@ -38,7 +38,7 @@ groups:
           summary: "{{ $labels.instance }} cannot be scraped"
           description: >-
             The server is down or unreachable. Read the end of its log, and start it.
-          runbook: docs/runbooks.md#a-server-is-lost
+          runbook: docs/troubleshooting.md#a-server-is-lost
 
       # If no server serves, QuorateEnsembleDown fires instead.
       - alert: QuorateNotServing
@@ -53,7 +53,7 @@ groups:
           description: >-
             Other servers serve, but this one does not reach the leader, or is still synchronizing. Read its log, and
             check its election and quorum ports.
-          runbook: docs/runbooks.md#a-server-is-lost
+          runbook: docs/troubleshooting.md#a-server-is-lost
 
       - alert: QuorateRejoiningWithoutQuorum
         expr: max by (job, ensemble) (condition_active{key="rejoining_without_quorum"}) == 1
@@ -65,7 +65,7 @@ groups:
           description: >-
             The voters that still have their data are no quorum. Bring back a lost disk, or run quorate recover on the
             survivor with the newest history.
-          runbook: docs/runbooks.md#the-majority-is-lost
+          runbook: docs/troubleshooting.md#the-majority-is-lost
 
       - alert: QuorateNoSpareVoter
         expr: max by (job, ensemble) (condition_active{key="no_spare_voter"}) == 1
@@ -76,7 +76,7 @@ groups:
           summary: "One more failure can stop {{ or $labels.ensemble $labels.job }}"
           description: >-
             Stop no server. Bring back the missing voter, or add voters until there are at least three.
-          runbook: docs/runbooks.md#a-server-is-lost
+          runbook: docs/troubleshooting.md#a-server-is-lost
 
       - alert: QuorateVoterMissing
         expr: max by (job, ensemble) (condition_active{key="voter_missing"}) == 1
@@ -87,7 +87,7 @@ groups:
           summary: "A voter of {{ or $labels.ensemble $labels.job }} is missing"
           description: >-
             A voter is down or unreachable. Find it with quorate status --all, read the end of its log, and start it.
-          runbook: docs/runbooks.md#a-server-is-lost
+          runbook: docs/troubleshooting.md#a-server-is-lost
 
       - alert: QuorateServerLagging
         expr: max by (job, ensemble) (condition_active{key="server_lagging"}) == 1
@@ -109,7 +109,7 @@ groups:
           summary: "A server of {{ or $labels.ensemble $labels.job }} has lost its data and has not caught up"
           description: >-
             It does not vote until it has the data of the leader. Keep the other servers running, and read its log.
-          runbook: docs/runbooks.md#a-disk-is-lost
+          runbook: docs/troubleshooting.md#a-disk-is-lost
 
       - alert: QuorateFrequentElections
         expr: max by (job, ensemble) (increase(unavailable_time_count[30m])) > 6
@@ -135,7 +135,7 @@ groups:
           description: >-
             Reads, deletes and sessions continue. /health names the subtrees that have grown. Stop the client that
             fills them and delete what is not needed, or raise the heap of every server.
-          runbook: docs/runbooks.md#the-heap-is-full
+          runbook: docs/troubleshooting.md#the-heap-is-full
 
       - alert: QuorateHeapLow
         expr: max by (job, ensemble) (condition_active{key="heap_low"}) == 1
@@ -147,7 +147,7 @@ groups:
           description: >-
             At the limit, growth is refused. /health names the subtrees that have grown. Delete what is not needed, or
             raise the heap of every server.
-          runbook: docs/runbooks.md#the-heap-is-full
+          runbook: docs/troubleshooting.md#the-heap-is-full
 
   - name: quorate-disk
     rules:
@@ -171,7 +171,7 @@ groups:
           summary: "The disk of {{ $labels.instance }} is nearly full"
           description: >-
             A full disk ends the server. Free space or enlarge the disk, and set autopurge.purgeInterval.
-          runbook: docs/runbooks.md#the-disk-is-full
+          runbook: docs/troubleshooting.md#the-disk-is-full
 
       # The last line excludes other programs that have metrics of these names.
       - alert: QuorateDiskFilling
@@ -187,7 +187,7 @@ groups:
           description: >-
             At the rate of the last six hours, no space is left in 24 hours. See what grows, and set
             autopurge.purgeInterval.
-          runbook: docs/runbooks.md#the-disk-is-full
+          runbook: docs/troubleshooting.md#the-disk-is-full
 
       - alert: QuorateSnapshotFailed
         expr: condition_active{key="snapshot_failed"} == 1
@@ -198,7 +198,7 @@ groups:
           summary: "{{ $labels.instance }} has failed to write a snapshot"
           description: >-
             The txn log grows, and a restart takes longer. Check the free space and the permissions of dataDir.
-          runbook: docs/runbooks.md#the-disk-is-full
+          runbook: docs/troubleshooting.md#the-disk-is-full
 
       - alert: QuoratePurgeFailed
         expr: condition_active{key="purge_failed"} == 1
@@ -209,7 +209,7 @@ groups:
           summary: "{{ $labels.instance }} has failed to delete old files"
           description: >-
             Old snapshots and logs fill the disk. Check the permissions of dataDir and dataLogDir.
-          runbook: docs/runbooks.md#the-disk-is-full
+          runbook: docs/troubleshooting.md#the-disk-is-full
 
       - alert: QuorateSlowFlushes
         expr: condition_active{key="slow_flushes"} == 1
@@ -233,7 +233,7 @@ groups:
           description: >-
             Another server has probably voted with an older copy of its data. Read the kept files with quorate log,
             repeat the writes that you need, and move the files away.
-          runbook: docs/runbooks.md#acknowledged-writes-are-lost
+          runbook: docs/troubleshooting.md#acknowledged-writes-are-lost
 
       - alert: QuorateDigestMismatch
         expr: condition_active{key="digest_mismatch"} == 1
@@ -289,7 +289,7 @@ groups:
           description: >-
             New TLS connections fail. Restart no server. /health names the store; replace its file, and the server
             reloads it.
-          runbook: docs/runbooks.md#a-certificate-has-expired
+          runbook: docs/troubleshooting.md#a-certificate-has-expired
 
       - alert: QuorateCertificateExpiring
         expr: condition_active{key="certificate_expiring"} == 1
@@ -300,7 +300,7 @@ groups:
           summary: "A certificate of {{ $labels.instance }} expires soon"
           description: >-
             /health names the store and the time. Replace its file, and the server reloads it.
-          runbook: docs/runbooks.md#a-certificate-has-expired
+          runbook: docs/troubleshooting.md#a-certificate-has-expired
 
       - alert: QuorateFewDescriptors
         expr: |

@@ -189,7 +189,7 @@ final class PackagesTest {
                 .succeeded();
     }
 
-    /// Follows docs/installation.md, in a folder with blanks and a hyphen in its name.
+    /// Follows docs/three-hosts.md, in a folder with blanks and a hyphen in its name.
     @Test
     void theServiceRunsAnArchiveFromAnyFolder() throws Exception {
         Path home = Archive.unpackInto(testbed.directory().resolve("a folder - of mine"));

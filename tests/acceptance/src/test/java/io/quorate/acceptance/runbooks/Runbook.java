@@ -26,7 +26,7 @@ final class Runbook {
 
     Runbook(String heading, Machines machines) throws IOException {
         this.machines = machines;
-        String page = Files.readString(Archive.CHECKOUT.resolve("docs/runbooks.md"));
+        String page = Files.readString(Archive.CHECKOUT.resolve("docs/troubleshooting.md"));
         String[] parts = page.split("\n## " + heading + "\n", -1);
         assertThat(parts).as("the heading '%s'", heading).hasSize(2);
         BLOCK.matcher(parts[1].split("\n## ", -1)[0])

@@ -1,6 +1,5 @@
 package io.quorate.probe;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,11 +17,7 @@ public record ConnectionLine(String address, Map<String, String> fields) {
     }
 
     private static ConnectionLine of(Matcher line) {
-        Map<String, String> fields = new HashMap<>();
-        Stream.of(line.group(2).split(",", -1))
-                .map(field -> field.split("=", 2))
-                .filter(field -> field.length == 2)
-                .forEach(field -> fields.put(field[0], field[1]));
+        Map<String, String> fields = RunningServer.pairs(Stream.of(line.group(2).split(",", -1)), "=");
         return new ConnectionLine(line.group(1), Map.copyOf(fields));
     }
 }

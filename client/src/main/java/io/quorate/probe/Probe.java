@@ -4,7 +4,9 @@ import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
@@ -121,6 +123,16 @@ public final class Probe {
         }
         plain.add(server);
         return reply;
+    }
+
+    /// Connects to a port of any kind, and sends nothing. Returns the reason if that fails.
+    public static Optional<String> whyClosed(String host, int port, int timeoutMillis) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), timeoutMillis);
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
     }
 
     /// Whether another attempt would fail in the same way, with or without TLS.

@@ -4,7 +4,6 @@ import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,10 +15,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The replies of one server to four-letter words.
 ///
@@ -52,46 +51,30 @@ public record RunningServer(
 
     /// Sends all servers every word at once; blocks until they have replied or timed out.
     public static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe) throws InterruptedException {
-        return ask(addresses, probe, WORDS);
+        return Concurrently.ask(addresses, address -> ask(address, probe));
     }
 
     /// The same, but only `srvr`: mode, version, zxid and counts.
     public static List<RunningServer> askBriefly(List<ServerAddress> addresses, Probe probe)
             throws InterruptedException {
-        return ask(addresses, probe, List.of());
-    }
-
-    private static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe, List<String> words)
-            throws InterruptedException {
-        List<RunningServer> servers = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<RunningServer>> answers = addresses.stream()
-                    .map(address -> threads.submit(() -> ask(address, probe, words, TIMEOUT_MILLIS)))
-                    .toList();
-            for (Future<RunningServer> answer : answers) {
-                servers.add(answer.get());
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
-        return servers;
+        return Concurrently.ask(addresses, address -> askBriefly(address, probe, TIMEOUT_MILLIS));
     }
 
     /// Sends one server every word; blocks until it has replied or timed out.
     public static RunningServer ask(ServerAddress address, Probe probe) {
-        return ask(address, probe, WORDS, TIMEOUT_MILLIS);
+        RunningServer server = askBriefly(address, probe, TIMEOUT_MILLIS);
+        for (String word : WORDS) {
+            if (server.answersAtAll() && (server.isQuorate() || !OURS.contains(word))) {
+                server = server.askAlso(word, probe, TIMEOUT_MILLIS);
+            }
+        }
+        return server;
     }
 
     /// The same, but only `srvr`.
     public static RunningServer askBriefly(ServerAddress address, Probe probe, int timeoutMillis) {
-        return ask(address, probe, List.of(), timeoutMillis);
-    }
-
-    /// @param words to be sent after `srvr`
-    private static RunningServer ask(ServerAddress address, Probe probe, List<String> words, int timeoutMillis) {
-        Map<String, String> answers = new LinkedHashMap<>();
         try {
-            answers.put("srvr", probe.srvr(address, timeoutMillis));
+            return new RunningServer(address, Map.of(), "").with("srvr", probe.srvr(address, timeoutMillis));
         } catch (RefusedException refused) {
             return new RunningServer(
                     address, Map.of(), refused.refusal().reason(), false, Optional.of(refused.refusal()));
@@ -100,18 +83,16 @@ public record RunningServer(
             return new RunningServer(
                     address, Map.of(), why, failure instanceof SocketTimeoutException, Optional.empty());
         }
-        boolean quorate = answers.getOrDefault("srvr", "").contains("quorate");
-        for (String word : words) {
-            try {
-                if (quorate || !OURS.contains(word)) {
-                    answers.put(word, probe.ask(address, word, timeoutMillis));
-                }
-            } catch (IOException ignored) {
-                // The server is stopping; its earlier replies count.
-            }
+    }
+
+    /// Sends one more word. Returns this server with the reply, if there is one in time.
+    public RunningServer askAlso(String word, Probe probe, int timeoutMillis) {
+        try {
+            return with(word, probe.ask(address, word, timeoutMillis));
+        } catch (IOException ignored) {
+            // The server is stopping; its earlier replies count.
+            return this;
         }
-        answers.values().removeIf(FourLetterWord::isNotAllowed);
-        return new RunningServer(address, answers, "");
     }
 
     /// What to do about the servers that refuse the client: one text for each kind of refusal.
@@ -126,11 +107,22 @@ public record RunningServer(
                 .toList();
     }
 
-    /// The same server with one more reply.
+    /// The same server with one more reply, unless that says that the word is not allowed.
     public RunningServer with(String word, String answer) {
         Map<String, String> more = new LinkedHashMap<>(answers);
         more.put(word, answer);
-        return new RunningServer(address, more, silence, timedOut, refusal);
+        return FourLetterWord.isNotAllowed(answer)
+                ? this
+                : new RunningServer(address, more, silence, timedOut, refusal);
+    }
+
+    /// The names of the servers that meet a condition, separated by commas.
+    public static String names(List<RunningServer> servers, Predicate<RunningServer> condition) {
+        return servers.stream().filter(condition).map(RunningServer::name).collect(Collectors.joining(", "));
+    }
+
+    public static Zxid highestZxid(List<RunningServer> servers) {
+        return servers.stream().flatMap(server -> server.zxid().stream()).reduce(Zxid.ZERO, Zxid::max);
     }
 
     public String name() {
@@ -154,6 +146,25 @@ public record RunningServer(
         return answers.containsKey(word);
     }
 
+    /// Empty if there is none.
+    public String reply(String word) {
+        return answers.getOrDefault(word, "");
+    }
+
+    /// Whether it replies that it serves no clients: it has no leader, or synchronizes with one.
+    public boolean isLooking() {
+        return FourLetterWord.isNotServing(reply("srvr"));
+    }
+
+    /// False while it does not serve, as it then reports no version.
+    public boolean isQuorate() {
+        return version().orElse("").contains("quorate");
+    }
+
+    public boolean ordersWrites() {
+        return is("leader") || is("standalone");
+    }
+
     public boolean isServing() {
         return mode().isPresent();
     }
@@ -173,25 +184,18 @@ public record RunningServer(
     }
 
     public Optional<Zxid> zxid() {
-        return line("srvr", "Zxid: ").flatMap(text -> {
-            try {
-                return Optional.of(new Zxid(Long.decode(text)));
-            } catch (NumberFormatException ignored) {
-                return Optional.empty();
-            }
-        });
+        return parsed(line("srvr", "Zxid: "), Long::decode).map(Zxid::new);
     }
 
     /// Minimum, mean and maximum in milliseconds; empty if they are unknown.
     public List<Double> latencies() {
-        try {
-            return line("srvr", "Latency min/avg/max: ").stream()
-                    .flatMap(text -> List.of(text.split("/", -1)).stream())
-                    .map(Double::valueOf)
-                    .toList();
-        } catch (NumberFormatException ignored) {
-            return List.of();
-        }
+        Optional<String> line = line("srvr", "Latency min/avg/max: ");
+        return parsed(
+                        line,
+                        text -> Stream.of(text.split("/", -1))
+                                .map(Double::valueOf)
+                                .toList())
+                .orElse(List.of());
     }
 
     public OptionalLong outstanding() {
@@ -205,12 +209,13 @@ public record RunningServer(
 
     /// A metric of `mntr`, by its name without `zk_`.
     public OptionalDouble metric(String key) {
-        Optional<String> value = line("mntr", "zk_" + key + "\t");
-        try {
-            return value.isPresent() ? OptionalDouble.of(Double.parseDouble(value.get())) : OptionalDouble.empty();
-        } catch (NumberFormatException ignored) {
-            return OptionalDouble.empty();
-        }
+        return number(line("mntr", "zk_" + key + "\t").orElse(""));
+    }
+
+    /// The same, or for a server that does not allow `mntr` the number after `label` in `srvr`.
+    public OptionalDouble metric(String key, String label) {
+        OptionalDouble value = metric(key);
+        return value.isPresent() ? value : number(line("srvr", label).orElse(""));
     }
 
     /// A setting from `conf`.
@@ -228,14 +233,7 @@ public record RunningServer(
 
     /// The members of the ensemble, from `conf`.
     public List<ServerEntry> members() {
-        Map<String, String> lines = new TreeMap<>();
-        answers.getOrDefault("conf", "").lines().forEach(line -> {
-            int equals = line.indexOf('=');
-            if (line.startsWith("server.") && equals > 0) {
-                lines.put(line.substring(0, equals), line.substring(equals + 1));
-            }
-        });
-        return ServerEntry.in(lines);
+        return ServerEntry.in(reply("conf"));
     }
 
     public long voters() {
@@ -244,29 +242,40 @@ public record RunningServer(
 
     /// Digests of its tree, by zxid.
     public Map<String, String> digests() {
-        Map<String, String> digests = new TreeMap<>();
-        answers.getOrDefault("hash", "").lines().forEach(line -> {
-            int colon = line.indexOf(": ");
-            if (colon > 0) {
-                digests.put(line.substring(0, colon), line.substring(colon + 2));
-            }
-        });
-        return digests;
+        return pairs(reply("hash").lines(), ": ");
     }
 
     public Optional<String> line(String word, String beginning) {
-        return answers.getOrDefault(word, "")
+        return reply(word)
                 .lines()
                 .filter(line -> line.startsWith(beginning))
                 .map(line -> line.substring(beginning.length()).strip())
                 .findFirst();
     }
 
+    /// Splits each text at its first separator, and skips those without one.
+    static Map<String, String> pairs(Stream<String> texts, String separator) {
+        return texts.map(text -> text.split(separator, 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, last) -> last, TreeMap::new));
+    }
+
+    /// Empty if this part of a reply is no number.
+    public static OptionalDouble number(String text) {
+        return parsed(Optional.of(text), Double::valueOf)
+                .map(OptionalDouble::of)
+                .orElse(OptionalDouble.empty());
+    }
+
     private static OptionalLong whole(Optional<String> text) {
+        return parsed(text, Long::valueOf).map(OptionalLong::of).orElse(OptionalLong.empty());
+    }
+
+    private static <T> Optional<T> parsed(Optional<String> text, Function<String, T> parser) {
         try {
-            return text.isPresent() ? OptionalLong.of(Long.parseLong(text.get())) : OptionalLong.empty();
+            return text.map(parser);
         } catch (NumberFormatException ignored) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 }

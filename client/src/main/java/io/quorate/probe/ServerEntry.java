@@ -14,6 +14,11 @@ import java.util.regex.Pattern;
 public record ServerEntry(long id, String host, int quorumPort, int electionPort, boolean observer, String client) {
     private static final Pattern ADDRESS = Pattern.compile("(\\[[^]]*]|[^:\\[\\]]+):(\\d{1,5}):(\\d{1,5})(?::(\\w+))?");
 
+    /// The servers in the text of a configuration.
+    public static List<ServerEntry> in(String config) {
+        return in(RunningServer.pairs(config.lines(), "="));
+    }
+
     /// The valid lines, sorted by id.
     public static List<ServerEntry> in(Map<String, String> entries) {
         List<ServerEntry> servers = new ArrayList<>();

@@ -1,12 +1,11 @@
 package io.quorate.backup;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.LocalFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The backup of one ensemble, in chapters, each with a history without gaps.
@@ -17,15 +16,11 @@ record BackupArchive(Path directory) {
 
     /// The oldest first.
     List<Chapter> chapters() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> content = Files.list(directory)) {
-            return content.filter(path -> path.getFileName().toString().matches(CHAPTER + "\\d{1,9}"))
-                    .map(Chapter::new)
-                    .sorted(Comparator.comparingInt(BackupArchive::number))
-                    .toList();
-        }
+        return LocalFiles.list(directory).stream()
+                .filter(path -> path.getFileName().toString().matches(CHAPTER + "\\d{1,9}"))
+                .map(Chapter::new)
+                .sorted(Comparator.comparingInt(BackupArchive::number))
+                .toList();
     }
 
     private static int number(Chapter chapter) {
@@ -48,7 +43,7 @@ record BackupArchive(Path directory) {
 
     /// Returns the span of the last non-empty chapter before `chapter`, or null if there is none.
     @Nullable
-    Span spanBefore(Chapter chapter) throws IOException, CommandException {
+    Span spanBefore(Chapter chapter) throws IOException {
         for (Chapter earlier : chapters().reversed()) {
             Span span = number(earlier) < number(chapter) ? earlier.index().span() : null;
             if (span != null) {

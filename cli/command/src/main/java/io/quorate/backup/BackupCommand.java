@@ -4,8 +4,12 @@ import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ConfigOption;
+import io.quorate.command.LocalFiles;
+import io.quorate.command.PointInTime;
+import io.quorate.command.Progress;
 import io.quorate.command.ServerList;
 import io.quorate.command.ServerLogging;
+import io.quorate.command.Subcommand;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
@@ -15,36 +19,33 @@ import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.peers.PeerSecurityFactory;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.tls.UnusableKeysException;
+import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Copies the history of an ensemble, and keeps the copy up to date.
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
         description = {
             "Copies everything that a running ensemble has committed into a directory: first all znodes, later only what"
                     + " is new. The servers may be Quorate's or Apache's.",
             "It connects to the leader's quorum port like an observer. 'quorate restore' makes data directories from it."
         },
         subcommands = VerifyCommand.class)
-public final class BackupCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class BackupCommand extends Subcommand {
     @Parameters(
             paramLabel = "DIR",
             arity = "0..1",
@@ -75,7 +76,7 @@ public final class BackupCommand implements Callable<Integer> {
     private int chapterMib = 256;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected int run() throws IOException, InterruptedException {
         try {
             if (directory == null) {
                 throw new CommandException("Where to? quorate backup DIR --config ZOO_CFG");
@@ -87,16 +88,13 @@ public final class BackupCommand implements Callable<Integer> {
                 say("Complete up to " + write(new BackupArchive(directory), this::say) + " in " + directory + ".");
             }
             return 0;
-        } catch (CommandException e) {
-            return reportError(e.sentence());
         } catch (StorageFailure e) {
-            return reportError(String.valueOf(e.getMessage()));
+            return fail(1, String.valueOf(e.getMessage()));
         }
     }
 
     /// @return the last zxid in the archive
-    private Zxid write(BackupArchive archive, Consumer<String> news)
-            throws IOException, InterruptedException, CommandException {
+    private Zxid write(BackupArchive archive, Consumer<String> news) throws IOException, InterruptedException {
         if (chapterMib < 1) {
             throw new CommandException("--chapter-size is " + chapterMib + ", expected 1 or more.");
         }
@@ -116,29 +114,29 @@ public final class BackupCommand implements Callable<Integer> {
         return log == null ? null : log.resolve(ConfiguredServer.VERSION_DIRECTORY);
     }
 
-    private void stream() throws IOException, InterruptedException, CommandException {
+    /// Writes the current state as one snapshot that any server can start with.
+    private void stream() throws IOException, InterruptedException {
         if (follow) {
             throw new CommandException("--follow cannot write a snapshot to standard output: name a directory.");
         }
-        try (TemporaryBackup temporary = new TemporaryBackup()) {
+        Path temporary = Files.createTempDirectory("quorate-backup-");
+        try (Progress progress = Progress.onTerminal()) {
+            BackupArchive archive = new BackupArchive(temporary);
             // Only the snapshot may be written to standard output.
-            Zxid unused = write(temporary.archive(), spec.commandLine().getErr()::println);
-            temporary.copyTo(System.out);
+            Zxid unused = write(archive, this::warn);
+            Tree tree = RestoredState.of(archive, PointInTime.END, progress).tree();
+            Path file = temporary.resolve("snapshot");
+            progress.show(() -> "Writing the snapshot");
+            SnapshotFile.write(Chapter.DISK, file, tree, SnapshotForm.PLAIN);
+            progress.hide();
+            Files.copy(file, System.out);
+            System.out.flush();
+        } finally {
+            LocalFiles.deleteAll(temporary);
         }
     }
 
-    private int reportError(String sentence) {
-        spec.commandLine().getErr().println(sentence);
-        return 1;
-    }
-
-    private void say(String sentence) {
-        spec.commandLine().getOut().println(sentence);
-        spec.commandLine().getOut().flush();
-    }
-
-    private List<InetSocketAddress> quorumPorts(ClientConfiguration secured)
-            throws IOException, InterruptedException, CommandException {
+    private List<InetSocketAddress> quorumPorts(ClientConfiguration secured) throws IOException, InterruptedException {
         List<ServerEntry> members = members(secured);
         if (members.isEmpty()) {
             throw new CommandException(
@@ -153,7 +151,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /// Returns the TLS and SASL settings that the configured servers use between themselves.
-    private PeerSecurity security(ClientConfiguration secured) throws CommandException {
+    private PeerSecurity security(ClientConfiguration secured) {
         Path config = configuration.file() != null ? configuration.file() : secured.file();
         if (config == null) {
             return PeerSecurity.NONE;
@@ -166,8 +164,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private List<ServerEntry> members(ClientConfiguration secured)
-            throws IOException, InterruptedException, CommandException {
+    private List<ServerEntry> members(ClientConfiguration secured) throws IOException, InterruptedException {
         Path config = configuration.file();
         if (config != null) {
             return ConfiguredServer.read(config, null, null).servers();

@@ -65,8 +65,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
 
     /// @param chapterBytes how many bytes of txns a chapter has before the next one begins
     /// @param report receives messages for the user
-    BackupWriter(BackupArchive archive, Source source, long chapterBytes, Consumer<String> report)
-            throws IOException, CommandException {
+    BackupWriter(BackupArchive archive, Source source, long chapterBytes, Consumer<String> report) throws IOException {
         this.archive = archive;
         this.source = source;
         this.chapterBytes = chapterBytes;
@@ -87,7 +86,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
     /// Blocks until all txns up to now are written; with `follow`, for ever.
     ///
     /// @return the end of the archive
-    Zxid write(boolean follow) throws IOException, InterruptedException, CommandException {
+    Zxid write(boolean follow) throws IOException, InterruptedException {
         this.follow = follow;
         while (follow || failures < MAX_FAILURES) {
             Zxid before = chapter.last();
@@ -126,7 +125,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         Thread.sleep(PAUSE_MILLIS);
     }
 
-    private Zxid finish() throws IOException, InterruptedException, CommandException {
+    private Zxid finish() throws IOException, InterruptedException {
         Zxid last = chapter.last();
         if (chapter.isFull(chapterBytes)) {
             continueInNewChapter();
@@ -182,7 +181,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
     }
 
     /// A snapshot is the last resort, as the states between the chapter's end and the snapshot could not be restored.
-    private void findTxnsUpTo(Zxid zxid) throws IOException, CommandException {
+    private void findTxnsUpTo(Zxid zxid) throws IOException {
         Path localLog = source.localLog();
         progress.show(this::progressText);
         if (localLog != null
@@ -196,7 +195,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         }
     }
 
-    private void beginChapter(String why) throws IOException, CommandException {
+    private void beginChapter(String why) throws IOException {
         Zxid last = chapter.last();
         ChapterWriter next = ChapterWriter.open(archive.begin());
         chapter.close();
@@ -205,7 +204,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
                 + next.chapter().name() + " begins. The time in between cannot be restored.");
     }
 
-    private void continueInNewChapter() throws IOException, CommandException {
+    private void continueInNewChapter() throws IOException {
         try (ChapterWriter full = chapter) {
             chapter = ChapterWriter.open(archive.begin());
             String name = chapter.chapter().name();

@@ -43,7 +43,7 @@ record Chapter(Path directory) {
 
     /// Returns the index, with a span that includes the confirmed txns written after it. Reads only the start
     /// and the end of the log; {@link ChapterReplay} verifies the rest.
-    ChapterIndex index() throws IOException, CommandException {
+    ChapterIndex index() throws IOException {
         ChapterIndex index = ChapterIndex.read(DISK, directory);
         if (index == null) {
             index = new ChapterIndex(spanOfSnapshot(), true, List.of());
@@ -61,7 +61,7 @@ record Chapter(Path directory) {
 
     /// Without an index, the file's modification time is used as the time of the snapshot. A copied file is
     /// newer, so the span may start too late, but never too early.
-    private @Nullable Span spanOfSnapshot() throws IOException, CommandException {
+    private @Nullable Span spanOfSnapshot() throws IOException {
         SnapshotFile snapshot = snapshot();
         List<TxnHeader> ends = firstAndLastTxn(logs());
         if (snapshot == null && !ends.isEmpty()) {

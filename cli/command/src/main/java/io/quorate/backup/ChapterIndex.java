@@ -37,7 +37,7 @@ record ChapterIndex(@Nullable Span span, boolean confirmed, List<Long> servers) 
     private static final String NAME = "index";
 
     /// @return null for a chapter of release 0.2.0 or older, which has none
-    static @Nullable ChapterIndex read(Disk disk, Path chapter) throws IOException, CommandException {
+    static @Nullable ChapterIndex read(Disk disk, Path chapter) throws IOException {
         Path file = chapter.resolve(NAME);
         if (!disk.exists(file)) {
             return null;

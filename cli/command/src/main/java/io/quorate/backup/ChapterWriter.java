@@ -43,12 +43,12 @@ final class ChapterWriter implements AutoCloseable {
     /// Locks the chapter and replays it.
     ///
     /// @throws CommandException if it is damaged and must not be continued
-    static ChapterWriter open(Chapter chapter) throws IOException, CommandException {
+    static ChapterWriter open(Chapter chapter) throws IOException {
         ChapterWriter writer = new ChapterWriter(chapter);
         try {
             writer.load();
             return writer;
-        } catch (IOException | CommandException | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             writer.close();
             throw e;
         }
@@ -58,7 +58,7 @@ final class ChapterWriter implements AutoCloseable {
         return new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, DataFileReader.MAX_RECORD_BYTES, true, true, false);
     }
 
-    private void load() throws IOException, CommandException {
+    private void load() throws IOException {
         index = chapter.index();
         written = index.span();
         Loader loader = new Loader();

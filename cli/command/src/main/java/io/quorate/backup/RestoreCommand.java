@@ -4,6 +4,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
+import io.quorate.command.Subcommand;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.storage.StorageFailure;
@@ -13,32 +14,25 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Makes data directories from a backup, or from the files of a server.
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description = {
             "Makes data directories for servers of Quorate or Apache ZooKeeper, with all znodes as they were at a point in"
                     + " time. A moment that the backup does not have is refused.",
             "For an ensemble, stop all servers and their clients, and restore the same moment for each server."
         })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends Subcommand {
     /// A restored history begins at a multiple of this, and at least half of it above the backup's epochs. So it is
     /// also above the elections since the last backup, and restores on several machines choose the same epoch.
     private static final long EPOCH_STEP = 1000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "DIR",
@@ -91,13 +85,13 @@ public final class RestoreCommand implements Callable<Integer> {
     private @Nullable Long epoch;
 
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         checkArguments();
         try {
             ServerLogging.turnOff();
             restore(before != null ? PointInTime.parse(before).previous() : PointInTime.parse(at == null ? "end" : at));
             return 0;
-        } catch (CommandException | IllegalArgumentException | StorageFailure e) {
+        } catch (IllegalArgumentException | StorageFailure e) {
             warn(String.valueOf(e.getMessage()));
             return 1;
         }
@@ -114,11 +108,11 @@ public final class RestoreCommand implements Callable<Integer> {
             complaint = "Give --myid once for each --config, or once for each --to.";
         }
         if (complaint != null) {
-            throw new ParameterException(spec.commandLine(), complaint);
+            throw new ParameterException(commandLine(), complaint);
         }
     }
 
-    private void restore(PointInTime moment) throws IOException, CommandException {
+    private void restore(PointInTime moment) throws IOException {
         List<RestoreTarget> targets = targets();
         BackupArchive archive = new BackupArchive(directory);
         ServerHistory server = archive.chapters().isEmpty() ? ServerHistory.in(directory, log) : null;
@@ -154,7 +148,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     /// @throws CommandException if one of them is not empty
-    private List<RestoreTarget> targets() throws IOException, CommandException {
+    private List<RestoreTarget> targets() throws IOException {
         List<RestoreTarget> targets = new ArrayList<>();
         for (Path config : configs) {
             targets.add(RestoreTarget.ofConfig(config));
@@ -179,7 +173,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     /// One for each target; empty if no `myid` is to be written.
-    private List<Long> newIds(List<RestoreTarget> targets, List<Long> members) throws CommandException {
+    private List<Long> newIds(List<RestoreTarget> targets, List<Long> members) {
         boolean allNew = true;
         for (int i = 0; i < targets.size(); i++) {
             ServerId present = targets.get(i).id();
@@ -192,7 +186,7 @@ public final class RestoreCommand implements Callable<Integer> {
         return ids.isEmpty() && allNew && members.size() == targets.size() ? members : ids;
     }
 
-    private void identify(RestoreTarget target, @Nullable Long id) throws IOException, CommandException {
+    private void identify(RestoreTarget target, @Nullable Long id) throws IOException {
         if (target.id() != null) {
             return;
         }
@@ -205,8 +199,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private long firstEpoch(long highestOfSource, RestoredState state, List<RestoreTarget> targets)
-            throws IOException, CommandException {
+    private long firstEpoch(long highestOfSource, RestoredState state, List<RestoreTarget> targets) throws IOException {
         long known = Math.max(highestOfSource, state.tree().zxid().epoch());
         if (epoch != null) {
             if (epoch <= known || epoch >= Integer.MAX_VALUE) {
@@ -234,15 +227,5 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private static long epochAbove(long used) {
         return ((used + EPOCH_STEP / 2) / EPOCH_STEP + 1) * EPOCH_STEP;
-    }
-
-    private void say(String sentence) {
-        spec.commandLine().getOut().println(sentence);
-        spec.commandLine().getOut().flush();
-    }
-
-    private void warn(String sentence) {
-        spec.commandLine().getErr().println(sentence);
-        spec.commandLine().getErr().flush();
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.Ownership;
+import io.quorate.command.LocalFiles;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -17,9 +17,8 @@ import io.quorate.tree.TtlForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The directories of one stopped server that a restore fills.
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record RestoreTarget(Path data, Path log) {
     private static final Disk DISK = Chapter.DISK;
 
-    static RestoreTarget ofConfig(Path file) throws IOException, CommandException {
+    static RestoreTarget ofConfig(Path file) throws IOException {
         ConfiguredServer server = ConfiguredServer.read(file, null, null);
         if (server.data() == null || server.log() == null) {
             throw new CommandException(server.configError().orElse(file + " does not name a dataDir."));
@@ -38,17 +37,13 @@ record RestoreTarget(Path data, Path log) {
 
     /// The `version-2` directories that have files of another history.
     List<Path> occupied() throws IOException {
-        List<Path> files = Stream.of(data, log)
-                .map(directory -> directory.resolve(ConfiguredServer.VERSION_DIRECTORY))
-                .distinct()
-                .toList();
-        Stream.Builder<Path> occupied = Stream.builder();
-        for (Path directory : files) {
+        List<Path> occupied = new ArrayList<>();
+        for (Path directory : ConfiguredServer.of(data, log).folders()) {
             if (Files.exists(directory) && !DISK.list(directory).isEmpty()) {
                 occupied.add(directory);
             }
         }
-        return occupied.build().toList();
+        return occupied;
     }
 
     /// The highest epoch in directories that were moved aside within `data`; 0 if there is none.
@@ -64,7 +59,7 @@ record RestoreTarget(Path data, Path log) {
 
     /// Null if there is no `myid`.
     @Nullable
-    ServerId id() throws CommandException {
+    ServerId id() {
         try {
             return MyId.read(data);
         } catch (InvalidConfigException e) {
@@ -80,13 +75,13 @@ record RestoreTarget(Path data, Path log) {
             out.sync();
         }
         DISK.syncDirectory(data);
-        Ownership.passToOwnerOfDirectory(file);
+        LocalFiles.passToOwnerOfDirectory(file);
     }
 
     /// `version-2` is created atomically, so that a server cannot start on the remains of an interrupted restore.
     void write(Tree state) throws IOException {
         Path unfinished = data.resolve(DataDirectory.UNFINISHED_PREFIX + "restore");
-        deleteAll(unfinished);
+        LocalFiles.deleteAll(unfinished);
         try (DataDirectory made = DataDirectory.open(DISK, unfinished, unfinished, StorageSettings.defaults())) {
             var unused = made.load(new TreeRecovery(TtlForms.MARKED));
             made.installSnapshot(state);
@@ -96,23 +91,10 @@ record RestoreTarget(Path data, Path log) {
         DISK.rename(unfinished.resolve(ConfiguredServer.VERSION_DIRECTORY), files);
         DISK.delete(unfinished);
         DISK.syncDirectory(data);
-        Ownership.passToOwnerOfDirectory(files);
+        LocalFiles.passToOwnerOfDirectory(files);
         // With `datadir.autocreate=false`, a server does not create this directory.
         Path logFiles = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
         DISK.createDirectories(logFiles);
-        Ownership.passToOwnerOfDirectory(logFiles);
-    }
-
-    static void deleteAll(Path directory) throws IOException {
-        for (Path path : Files.exists(directory) ? withContent(directory) : List.<Path>of()) {
-            Files.delete(path);
-        }
-    }
-
-    /// Lists each directory after its content.
-    private static List<Path> withContent(Path path) throws IOException {
-        try (Stream<Path> walk = Files.walk(path)) {
-            return walk.sorted(Comparator.reverseOrder()).toList();
-        }
+        LocalFiles.passToOwnerOfDirectory(logFiles);
     }
 }

@@ -24,8 +24,7 @@ record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
     /// A time after the end of the backup stands for its end.
     ///
     /// @throws CommandException if the backup does not have the moment; it names the nearest ones
-    static RestoredState of(BackupArchive archive, PointInTime moment, Progress progress)
-            throws IOException, CommandException {
+    static RestoredState of(BackupArchive archive, PointInTime moment, Progress progress) throws IOException {
         List<Span> others = new ArrayList<>();
         List<Candidate> candidates = new ArrayList<>();
         CommandException unreadable = null;
@@ -64,7 +63,7 @@ record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
 
     /// After a restore by release 0.2.0 or older, or from copied files, one zxid can stand for two states.
     private static RestoredState replay(List<Candidate> newestFirst, PointInTime moment, Progress progress)
-            throws IOException, CommandException {
+            throws IOException {
         record Older(Candidate candidate, TxnDigest digest) {}
         List<Older> older = new ArrayList<>();
         for (Candidate candidate : newestFirst.subList(1, newestFirst.size())) {
@@ -86,8 +85,7 @@ record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
         return state;
     }
 
-    private static RestoredState replay(Candidate from, PointInTime moment, Progress progress)
-            throws IOException, CommandException {
+    private static RestoredState replay(Candidate from, PointInTime moment, Progress progress) throws IOException {
         ChapterReplay.Result result = ChapterReplay.of(from.chapter(), from.span(), moment, progress);
         if (result.fault() != null) {
             // The part that is exact may begin after the moment.

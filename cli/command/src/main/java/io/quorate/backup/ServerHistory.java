@@ -24,8 +24,8 @@ record ServerHistory(Path snapshots, Path logs) {
     ///
     /// @param log null if the log is beside the snapshots
     /// @return null if `data` has no snapshot
-    static @Nullable ServerHistory in(Path data, @Nullable Path log) throws IOException, CommandException {
-        Path snapshots = files(data);
+    static @Nullable ServerHistory in(Path data, @Nullable Path log) throws IOException {
+        Path snapshots = ConfiguredServer.filesIn(data);
         if (!Files.isDirectory(snapshots)
                 || SnapshotFile.in(Chapter.DISK, snapshots).isEmpty()) {
             return null;
@@ -33,12 +33,7 @@ record ServerHistory(Path snapshots, Path logs) {
         if (log != null && !Files.isDirectory(log)) {
             throw new CommandException("The directory " + log + " does not exist.");
         }
-        return new ServerHistory(snapshots, log == null ? snapshots : files(log));
-    }
-
-    private static Path files(Path directory) {
-        Path below = directory.resolve(ConfiguredServer.VERSION_DIRECTORY);
-        return Files.isDirectory(below) ? below : directory;
+        return new ServerHistory(snapshots, log == null ? snapshots : ConfiguredServer.filesIn(log));
     }
 
     long highestEpoch() throws IOException {
@@ -48,7 +43,7 @@ record ServerHistory(Path snapshots, Path logs) {
     /// Replays the log from the newest snapshot that leads to the moment.
     ///
     /// @throws CommandException if these files do not have the moment
-    RestoredState stateAt(PointInTime moment, Progress progress) throws IOException, CommandException {
+    RestoredState stateAt(PointInTime moment, Progress progress) throws IOException {
         Zxid wanted = moment.zxid();
         if (wanted == null) {
             throw new CommandException(snapshots + " has the files of a server, not a backup. Name the moment by a"

@@ -5,10 +5,8 @@ import io.quorate.client.Sasl;
 import io.quorate.client.Tls;
 import io.quorate.probe.Probe;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,8 +47,7 @@ public final class ClientConfiguration {
     ///
     /// @param option the file that the command line names; null for that of the environment, or none
     /// @throws CommandException if the file cannot be read
-    public static ClientConfiguration read(@Nullable Path option, Map<String, String> environment)
-            throws CommandException {
+    public static ClientConfiguration read(@Nullable Path option, Map<String, String> environment) {
         String variable = environment.getOrDefault(VARIABLE, "");
         Path file = option != null || variable.isBlank() ? option : Path.of(variable);
         Properties properties = new Properties();
@@ -67,11 +64,9 @@ public final class ClientConfiguration {
         return configuration;
     }
 
-    private Properties load(Path path) throws CommandException {
-        try (Reader reader = Files.newBufferedReader(path, StandardCharsets.UTF_8)) {
-            Properties own = new Properties();
-            own.load(reader);
-            return own;
+    private Properties load(Path path) {
+        try {
+            return LocalFiles.readProperties(path, StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
             throw unusable("the file does not exist");
         } catch (AccessDeniedException e) {
@@ -89,7 +84,7 @@ public final class ClientConfiguration {
     /// For four-letter words. They need no login.
     ///
     /// @throws CommandException naming the store or value that is invalid
-    public Probe probe() throws CommandException {
+    public Probe probe() {
         Probe probe = Probe.with(tls());
         // CLIENT_JVMFLAGS often applies to all commands on a machine, including monitors that query the
         // plaintext port.
@@ -97,14 +92,14 @@ public final class ClientConfiguration {
     }
 
     /// Returns a probe that always uses TLS, regardless of `zookeeper.client.secure`.
-    public Probe secureProbe() throws CommandException {
+    public Probe secureProbe() {
         return Probe.with(stores());
     }
 
     /// Adds TLS, SASL and limits to the settings of sessions.
     ///
     /// @throws CommandException naming the store or value that is invalid, or the login that fails
-    public UnaryOperator<ClientSettings> sessions() throws CommandException {
+    public UnaryOperator<ClientSettings> sessions() {
         Tls tls = tls();
         Sasl sasl = sasl();
         Integer maxFrameBytes = number("jute.maxbuffer");
@@ -136,12 +131,12 @@ public final class ClientConfiguration {
         return credentials.isEmpty() ? null : credentials;
     }
 
-    private @Nullable Tls tls() throws CommandException {
+    private @Nullable Tls tls() {
         return Boolean.parseBoolean(properties.getProperty(SECURE, "false").strip()) ? stores() : null;
     }
 
     /// The keys and trusted certificates, regardless of `zookeeper.client.secure`.
-    public Tls stores() throws CommandException {
+    public Tls stores() {
         try {
             return new TlsProperties(properties).tls();
         } catch (IOException e) {
@@ -149,7 +144,7 @@ public final class ClientConfiguration {
         }
     }
 
-    private @Nullable Sasl sasl() throws CommandException {
+    private @Nullable Sasl sasl() {
         try {
             return SaslProperties.read(properties);
         } catch (IOException e) {
@@ -158,7 +153,7 @@ public final class ClientConfiguration {
     }
 
     /// As in ZooKeeper, 0 means that the setting is absent.
-    private @Nullable Integer number(String key) throws CommandException {
+    private @Nullable Integer number(String key) {
         String text = properties.getProperty(key);
         if (text == null) {
             return null;

@@ -14,7 +14,7 @@ public final class ClientOption {
     private @Nullable Path file;
 
     /// @throws CommandException if the file cannot be read
-    public ClientConfiguration read() throws CommandException {
+    public ClientConfiguration read() {
         return ClientConfiguration.read(file, System.getenv());
     }
 }

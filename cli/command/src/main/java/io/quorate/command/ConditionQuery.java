@@ -4,7 +4,6 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
-import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
@@ -36,8 +35,7 @@ public final class ConditionQuery {
 
     /// Empty if they were not reported.
     public static List<Condition> of(RunningServer server) {
-        return ConditionJson.parse(server.answers().getOrDefault(ConditionJson.WORD, ""))
-                .orElse(List.of());
+        return ConditionJson.parse(server.reply(ConditionJson.WORD)).orElse(List.of());
     }
 
     public static boolean reports(RunningServer server, ConditionKind kind) {
@@ -59,7 +57,8 @@ public final class ConditionQuery {
             return server;
         }
         Long failed = failedNanos.get(server.address());
-        if (!mayBeQuorate(server) || (failed != null && System.nanoTime() - failed < PAUSE_NANOS)) {
+        boolean mayBeQuorate = server.isQuorate() || server.isLooking();
+        if (!mayBeQuorate || (failed != null && System.nanoTime() - failed < PAUSE_NANOS)) {
             return server;
         }
         try {
@@ -75,12 +74,5 @@ public final class ConditionQuery {
         }
         failedNanos.put(server.address(), System.nanoTime());
         return server;
-    }
-
-    private static boolean mayBeQuorate(RunningServer server) {
-        return server.version()
-                .map(version -> version.contains("quorate"))
-                .orElseGet(() -> FourLetterWord.isNotServing(
-                        server.answers().getOrDefault("srvr", "").strip()));
     }
 }

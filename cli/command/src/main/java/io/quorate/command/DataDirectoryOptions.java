@@ -58,8 +58,7 @@ public final class DataDirectoryOptions {
         if (named == null) {
             throw new ParameterException(command, "Whose files? Name them with --config ZOO_CFG or --data DIR.");
         }
-        Path below = named.resolve(ConfiguredServer.VERSION_DIRECTORY);
-        Path folder = Files.isDirectory(below) ? below : named;
+        Path folder = ConfiguredServer.filesIn(named);
         if (!Files.isDirectory(folder)) {
             throw new ParameterException(command, "The directory " + named + " does not exist.");
         }

@@ -2,6 +2,8 @@ package io.quorate.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Parts of English sentences, and line breaks in them.
 public final class Sentences {
@@ -12,9 +14,19 @@ public final class Sentences {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
+    /// Returns "server 1" or "servers 1 and 2".
+    public static String servers(List<?> ids) {
+        return (ids.size() == 1 ? "server " : "servers ") + enumerate(ids);
+    }
+
+    /// Returns "1, 2, 3".
+    public static String list(Stream<?> items) {
+        return items.map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
     /// Returns "1, 2 and 3".
     public static String enumerate(List<?> items) {
-        String all = String.join(", ", items.stream().map(Object::toString).toList());
+        String all = list(items.stream());
         int comma = all.lastIndexOf(", ");
         return comma < 0 ? all : all.substring(0, comma) + " and " + all.substring(comma + 2);
     }

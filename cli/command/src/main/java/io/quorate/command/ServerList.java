@@ -9,11 +9,11 @@ public final class ServerList {
     private ServerList() {}
 
     /// @throws CommandException if `text` is no connect string
-    public static List<ServerAddress> parse(String text) throws CommandException {
+    public static List<ServerAddress> parse(String text) {
         return connectString(text).servers();
     }
 
-    static ConnectString connectString(String text) throws CommandException {
+    static ConnectString connectString(String text) {
         try {
             return ConnectString.parse(text);
         } catch (IllegalArgumentException e) {

@@ -14,12 +14,12 @@ public final class ServerOption {
             description = "The ensemble, as a connect string (default: QUORATE_SERVER, or localhost:2181).")
     private String servers = "";
 
-    public List<ServerAddress> addresses() throws CommandException {
+    public List<ServerAddress> addresses() {
         return ServerList.parse(servers);
     }
 
     /// With the chroot, if there is one.
-    public ConnectString connectString() throws CommandException {
+    public ConnectString connectString() {
         return ServerList.connectString(servers);
     }
 }

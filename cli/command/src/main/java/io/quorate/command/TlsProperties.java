@@ -13,17 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /// TLS settings from `zookeeper.ssl.*`. The stores are read as a server reads them. As with ZooKeeper 3.10,
 /// `client.keyStore` takes precedence over `keyStore`, which a server may use as well.
-final class TlsProperties {
+record TlsProperties(Properties properties) {
     private static final String PREFIX = "zookeeper.ssl.";
-
-    private final Properties properties;
 
     private interface StoreReader<T> {
         T read(KeyFile file) throws UnusableKeysException;
-    }
-
-    TlsProperties(Properties properties) {
-        this.properties = properties;
     }
 
     /// @throws IOException naming the store or value that is invalid

@@ -118,13 +118,13 @@ record BitnamiDialect(Container container) implements Dialect {
     }
 
     @Override
-    public Layout layout() throws CommandException {
+    public Layout layout() {
         String logs = variables().get("ZOO_DATA_LOG_DIR", DATA);
         return new Layout(CONFIG, DATA, logs, true, "/opt/bitnami/zookeeper/logs", USER, 0);
     }
 
     @Override
-    public Map<String, String> keys() throws CommandException {
+    public Map<String, String> keys() {
         Map<String, String> keys = TABLE.translate(variables());
         addServers(keys);
         for (String name : variables().names()) {
@@ -137,7 +137,7 @@ record BitnamiDialect(Container container) implements Dialect {
         return keys;
     }
 
-    private void addServers(Map<String, String> keys) throws CommandException {
+    private void addServers(Map<String, String> keys) {
         List<String> servers = variables().list("ZOO_SERVERS", SEPARATOR);
         for (int i = 0; i < servers.size(); i++) {
             Matcher server = SERVER.matcher(servers.get(i));
@@ -155,7 +155,7 @@ record BitnamiDialect(Container container) implements Dialect {
     }
 
     @Override
-    public void prepare(String data, Launch launch) throws CommandException, IOException {
+    public void prepare(String data, Launch launch) throws IOException {
         var logins = new BitnamiLogins(container, variables());
         logins.writeJaas(launch);
         String heap = variables().number("ZOO_HEAP_SIZE", "the heap in MB, such as 1024");

@@ -18,23 +18,23 @@ record BitnamiLogins(Container container, Variables variables) {
     private static final String HEADER = "// Written from the container's variables at each start.\n";
 
     /// The passwords of the users that may log in as clients; empty without authentication.
-    Map<String, String> clients() throws CommandException {
+    Map<String, String> clients() {
         return variables.isYes("ZOO_ENABLE_AUTH") ? passwords("ZOO_SERVER") : Map.of();
     }
 
     /// Whether the server gets its users from the variables, and not from a file that the user provides.
-    boolean areUsed() throws CommandException, IOException {
+    boolean areUsed() throws IOException {
         Path file = container.file(FILE);
         return !namesOwnFile()
                 && (!Files.exists(file)
                         || Files.readString(file, StandardCharsets.ISO_8859_1).startsWith(HEADER));
     }
 
-    private boolean namesOwnFile() throws CommandException {
+    private boolean namesOwnFile() {
         return (variables.get("JVMFLAGS") + variables.get("SERVER_JVMFLAGS")).contains(PROPERTY);
     }
 
-    void writeJaas(Launch launch) throws CommandException, IOException {
+    void writeJaas(Launch launch) throws IOException {
         boolean forClients = variables.isYes("ZOO_ENABLE_AUTH");
         boolean forServers = variables.isYes("ZOO_ENABLE_QUORUM_AUTH");
         if (!(forClients || forServers) || namesOwnFile()) {
@@ -66,7 +66,7 @@ record BitnamiLogins(Container container, Variables variables) {
         Files.writeString(file, text);
     }
 
-    private Map<String, String> passwords(String prefix) throws CommandException {
+    private Map<String, String> passwords(String prefix) {
         List<String> users = variables.list(prefix + "_USERS", BitnamiDialect.SEPARATOR);
         List<String> passwords = variables.list(prefix + "_PASSWORDS", BitnamiDialect.SEPARATOR);
         if (users.size() != passwords.size()) {
@@ -86,7 +86,7 @@ record BitnamiLogins(Container container, Variables variables) {
         return section(section, options.toString());
     }
 
-    private String loggingIn(String section, String prefix) throws CommandException {
+    private String loggingIn(String section, String prefix) {
         return section(
                 section,
                 option("username", variables.get(prefix + "_USER"))

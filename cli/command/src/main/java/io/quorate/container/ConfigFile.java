@@ -62,7 +62,7 @@ record ConfigFile(Container container, String path) {
         Files.writeString(file, header + lines);
     }
 
-    Map<String, String> read() throws CommandException {
+    Map<String, String> read() {
         if (Files.isDirectory(container.file(path))) {
             throw new CommandException(path + " is a directory: check that the file which you mount there exists.");
         }

@@ -104,17 +104,12 @@ record ConfluentDialect(Container container) implements Dialect {
     }
 
     @Override
-    public Variables variables() {
-        return container.variables();
-    }
-
-    @Override
     public Layout layout() {
         return new Layout("/etc/kafka/zookeeper.properties", DATA, LOGS, false, "/logs", USER, USER);
     }
 
     @Override
-    public Map<String, String> keys() throws CommandException {
+    public Map<String, String> keys() {
         Map<String, String> keys = TABLE.translate(variables());
         if (!keys.containsKey("secureClientPort")) {
             keys.putIfAbsent("clientPort", "2181");
@@ -136,7 +131,7 @@ record ConfluentDialect(Container container) implements Dialect {
     }
 
     @Override
-    public void prepare(String data, Launch launch) throws CommandException, IOException {
+    public void prepare(String data, Launch launch) throws IOException {
         var id = new IdFile(container, data);
         id.overwrite(variables(), "ZOOKEEPER_SERVER_ID");
         if (!id.exists() && variables().list("ZOOKEEPER_SERVERS", ";").size() > 1) {
@@ -154,7 +149,7 @@ record ConfluentDialect(Container container) implements Dialect {
         }
     }
 
-    private void addJmx(Launch launch) throws CommandException {
+    private void addJmx(Launch launch) {
         String port = variables().number("KAFKA_JMX_PORT", "a port");
         if (port.isEmpty()) {
             launch.addOptions(variables().get("KAFKA_JMX_OPTS"));

@@ -43,7 +43,7 @@ public final class ContainerMain {
     }
 
     private static void step(List<String> arguments, Container container, PrintStream out, PrintStream err)
-            throws CommandException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         if (arguments.size() < 2) {
             throw new CommandException("Usage: ContainerMain owner|prepare|restrict DIALECT|any [CONFIG]");
         }

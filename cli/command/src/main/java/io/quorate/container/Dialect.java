@@ -1,6 +1,5 @@
 package io.quorate.container;
 
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.util.Map;
 
@@ -12,15 +11,19 @@ sealed interface Dialect permits OwnDialect, OfficialDialect, BitnamiDialect, Co
     /// Whether the variable has a meaning in this dialect.
     boolean knows(String variable);
 
-    Variables variables();
+    Container container();
 
-    Layout layout() throws CommandException;
+    default Variables variables() {
+        return container().variables();
+    }
+
+    Layout layout();
 
     /// The keys of `zoo.cfg`. `dataDir` and `dataLogDir` are among them only if the user passes them as keys.
-    Map<String, String> keys() throws CommandException;
+    Map<String, String> keys();
 
     /// Writes `myid` and other files that the server needs, and sets its options.
     ///
     /// @param data the value of `dataDir` in the configuration
-    void prepare(String data, Launch launch) throws CommandException, IOException;
+    void prepare(String data, Launch launch) throws IOException;
 }

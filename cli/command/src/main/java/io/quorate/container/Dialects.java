@@ -28,7 +28,7 @@ final class Dialects {
         return List.of(own, official, bitnami, confluent);
     }
 
-    Dialect named(String name) throws CommandException {
+    Dialect named(String name) {
         return all().stream()
                 .filter(dialect -> dialect.name().equals(name))
                 .findFirst()

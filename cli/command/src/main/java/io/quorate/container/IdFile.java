@@ -1,6 +1,5 @@
 package io.quorate.container;
 
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +25,7 @@ record IdFile(Container container, String data) {
     }
 
     /// An existing file wins. The default id 1 is only for the dialect's own directory.
-    void writeIfAbsent(Dialect dialect, String variable) throws CommandException, IOException {
+    void writeIfAbsent(Dialect dialect, String variable) throws IOException {
         if (exists()) {
             String given = dialect.variables().get(variable).strip();
             if (!given.isEmpty() && !given.equals(read())) {
@@ -42,7 +41,7 @@ record IdFile(Container container, String data) {
     }
 
     /// The variable wins, if it is set.
-    void overwrite(Variables variables, String variable) throws CommandException, IOException {
+    void overwrite(Variables variables, String variable) throws IOException {
         String id = variables.number(variable, EXPECTED);
         if (id.isEmpty() || id.equals(read())) {
             return;

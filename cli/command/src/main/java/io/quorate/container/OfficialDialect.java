@@ -2,7 +2,6 @@ package io.quorate.container;
 
 import static io.quorate.container.Table.copy;
 
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,11 +43,6 @@ record OfficialDialect(Container container) implements Dialect {
     }
 
     @Override
-    public Variables variables() {
-        return container.variables();
-    }
-
-    @Override
     public Layout layout() {
         Variables variables = variables();
         String messages = variables.direct("ZOO_LOG_DIR", IMAGE_LOG_DIR);
@@ -73,7 +67,7 @@ record OfficialDialect(Container container) implements Dialect {
     }
 
     @Override
-    public Map<String, String> keys() throws CommandException {
+    public Map<String, String> keys() {
         Map<String, String> keys = TABLE.translate(variables());
         String servers = variables().get("ZOO_SERVERS");
         if (!servers.isEmpty()) {
@@ -94,7 +88,7 @@ record OfficialDialect(Container container) implements Dialect {
         return keys;
     }
 
-    private void addLines(String variable, Map<String, String> keys) throws CommandException {
+    private void addLines(String variable, Map<String, String> keys) {
         for (String line : variables().list(variable, "\\s+")) {
             String[] parts = line.split("[=:]", 2);
             if (parts.length == 2) {
@@ -106,7 +100,7 @@ record OfficialDialect(Container container) implements Dialect {
     }
 
     @Override
-    public void prepare(String data, Launch launch) throws CommandException, IOException {
+    public void prepare(String data, Launch launch) throws IOException {
         new IdFile(container, data).writeIfAbsent(this, "ZOO_MY_ID");
         launch.openHttpPort();
         launch.allowJmx(variables());

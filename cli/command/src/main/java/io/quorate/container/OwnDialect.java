@@ -26,11 +26,6 @@ record OwnDialect(Container container) implements Dialect {
     }
 
     @Override
-    public Variables variables() {
-        return container.variables();
-    }
-
-    @Override
     public Layout layout() {
         Layout official = new OfficialDialect(container).layout();
         return new Layout(
@@ -45,7 +40,7 @@ record OwnDialect(Container container) implements Dialect {
 
     /// A configuration under another name may list an ensemble.
     @Override
-    public Map<String, String> keys() throws CommandException {
+    public Map<String, String> keys() {
         Path config = Path.of(layout().config());
         String directory = String.valueOf(config.getParent());
         for (String name : container.names(directory)) {

@@ -1,6 +1,5 @@
 package io.quorate.container;
 
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record Preparation(
         Container container, Dialect dialect, @Nullable String argument) {
     /// Returns the variables to set for `zkServer.sh`.
-    Map<String, String> run() throws CommandException, IOException {
+    Map<String, String> run() throws IOException {
         Layout layout = dialect.layout();
         var config = new ConfigFile(container, argument == null ? layout.config() : argument);
         var placement = new LogPlacement(container, layout);
@@ -44,7 +43,7 @@ record Preparation(
         return launch.environment(dialect.variables());
     }
 
-    private Map<String, String> keys(String data, String logs) throws CommandException {
+    private Map<String, String> keys(String data, String logs) {
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put("dataDir", data);
         if (!logs.equals(data)) {

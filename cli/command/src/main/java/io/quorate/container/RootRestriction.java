@@ -11,6 +11,7 @@ import io.quorate.command.CommandException;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.sasl.Login;
+import io.quorate.subtree.Calls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class RootRestriction {
     }
 
     /// Waits without a limit: the other servers may start much later.
-    static void carryOut(Container container) throws CommandException, IOException, InterruptedException {
+    static void carryOut(Container container) throws IOException, InterruptedException {
         Variables variables = new BitnamiDialect(container).variables();
         var logins = new BitnamiLogins(container, variables);
         Map<String, String> passwords = logins.clients();
@@ -66,8 +67,7 @@ final class RootRestriction {
     }
 
     /// Returns false if the session has ended first.
-    private static boolean tryToSet(ClientSettings settings, List<Acl> acl)
-            throws CommandException, InterruptedException {
+    private static boolean tryToSet(ClientSettings settings, List<Acl> acl) throws InterruptedException {
         try (Client client = Client.open(settings, event -> {})) {
             ConnectionState state = client.awaitConnected(WAIT_MILLIS);
             if (state == ConnectionState.AUTH_FAILED) {
@@ -90,14 +90,9 @@ final class RootRestriction {
 
     /// A server that has lost its volume is new, but its ensemble is not.
     private static void setIfOpen(Client client, String path, List<Acl> acl) throws InterruptedException {
-        try {
-            if (Client.await(client.getAcl(path)).acl().equals(Acl.OPEN)) {
-                var unused = Client.await(client.setAcl(path, acl, Client.ANY_VERSION));
-            }
-        } catch (RequestException e) {
-            if (!e.is(Failure.NO_AUTH)) {
-                throw e;
-            }
+        var present = Calls.awaitUnless(Failure.NO_AUTH, client.getAcl(path));
+        if (present.isPresent() && present.get().acl().equals(Acl.OPEN)) {
+            var unused = Calls.awaitUnless(Failure.NO_AUTH, client.setAcl(path, acl, Client.ANY_VERSION));
         }
     }
 

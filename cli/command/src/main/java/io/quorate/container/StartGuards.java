@@ -27,7 +27,7 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
         return logs.isEmpty() ? data() : logs;
     }
 
-    void check() throws CommandException, IOException {
+    void check() throws IOException {
         if (data().isEmpty()) {
             throw new CommandException("dataDir is not set in " + config + ".");
         }
@@ -54,7 +54,7 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
                         > 1;
     }
 
-    private void checkNotAlone() throws CommandException {
+    private void checkNotAlone() {
         if (isEnsemble()) {
             return;
         }
@@ -81,7 +81,7 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
     }
 
     /// Files that this user cannot list would pass the other checks.
-    private void checkAccess(String directory) throws CommandException, IOException {
+    private void checkAccess(String directory) throws IOException {
         Path existing = Path.of(Container.versioned(directory)).toAbsolutePath();
         while (!container.exists(existing.toString()) && existing.getParent() != null) {
             existing = existing.getParent();
@@ -94,7 +94,7 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
         }
     }
 
-    private void checkNoDataElsewhere() throws CommandException {
+    private void checkNoDataElsewhere() {
         for (String place : places()) {
             if (container.hasHistory(place)) {
                 throw new CommandException("There are data in " + Container.versioned(place)
@@ -103,7 +103,7 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
         }
     }
 
-    private void checkNoLogsAreMissing() throws CommandException, IOException {
+    private void checkNoLogsAreMissing() throws IOException {
         for (String place : places()) {
             if (container.hasLogs(place) && !container.hasSnapshots(place)) {
                 throw new CommandException("The txn logs for the snapshots in " + data() + " are in " + place

@@ -12,17 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The environment of a container. An empty variable counts as not set.
-final class Variables {
+///
+/// @param files where `NAME_FILE` names a file with the value of `NAME`; null if there are no such variables
+record Variables(Map<String, String> environment, @Nullable Container files) {
     static final String FILE_SUFFIX = "_FILE";
-
-    private final Map<String, String> environment;
-    private final @Nullable Container files;
-
-    /// @param files where `NAME_FILE` names a file with the value of `NAME`; null if there are no such variables
-    Variables(Map<String, String> environment, @Nullable Container files) {
-        this.environment = environment;
-        this.files = files;
-    }
 
     Variables withFilesOf(Container container) {
         return new Variables(environment, container);
@@ -47,7 +40,7 @@ final class Variables {
     }
 
     /// Empty if the variable is not set.
-    String get(String name) throws CommandException {
+    String get(String name) {
         String file = direct(name + FILE_SUFFIX);
         if (files == null || file.isEmpty()) {
             return direct(name);
@@ -64,17 +57,17 @@ final class Variables {
         }
     }
 
-    String get(String name, String fallback) throws CommandException {
+    String get(String name, String fallback) {
         String value = get(name);
         return value.isEmpty() ? fallback : value;
     }
 
-    boolean isYes(String name) throws CommandException {
+    boolean isYes(String name) {
         return List.of("1", "yes", "true").contains(get(name).strip().toLowerCase(Locale.ROOT));
     }
 
     /// The parts of a value between the matches of `separator`, without empty ones.
-    List<String> list(String name, String separator) throws CommandException {
+    List<String> list(String name, String separator) {
         return Stream.of(get(name).split(separator, -1))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
@@ -82,7 +75,7 @@ final class Variables {
     }
 
     /// Empty if the variable is not set.
-    String number(String name, String expected) throws CommandException {
+    String number(String name, String expected) {
         String value = get(name).strip();
         if (!value.matches("[0-9]{0,18}")) {
             throw new CommandException(name + " is " + value + ": expected " + expected + ".");

@@ -34,9 +34,11 @@ import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /// Runs all checks on the configurations, directories and servers that the user has named.
 final class Doctor {
@@ -65,17 +67,17 @@ final class Doctor {
     /// @param probe for the running servers
     Doctor run(Probe probe) throws InterruptedException {
         for (ConfiguredServer configured : configurations) {
-            ConfigurationCheck.check(configured, findings);
+            new ConfigurationCheck(configured, findings.at(configured.name())).check();
             JvmOptionsCheck.check(configured, findings);
         }
         ServerListCheck.check(configurations, findings);
         MyIdCheck.check(configurations, myId, findings);
-        List<Path> seen = new ArrayList<>();
+        Set<Path> seen = new HashSet<>();
         for (ConfiguredServer configured : configurations) {
             Path data = configured.data();
-            if (data != null && !seen.contains(data)) {
-                seen.add(data);
-                directories(configured);
+            Path log = configured.log();
+            if (data != null && log != null && seen.add(data)) {
+                directories(configured, data, log);
             }
         }
         if (!addresses.isEmpty()) {
@@ -87,38 +89,34 @@ final class Doctor {
             servers.forEach(server -> ConditionFindings.add(server, findings));
             VulnerabilityCheck.check(servers, ZooKeeperVulnerabilities.read(), findings);
             ClockCheck.check(servers, configurations, findings);
-            servers.forEach(server -> summary.add(server.name() + ": "
-                    + server.mode().map(mode -> mode + ", ").orElse("")
-                    + server.version()
-                            .orElse(
-                                    server.refuses()
-                                            ? "runs, but " + server.silence()
-                                            : server.answersAtAll() ? "runs, but does not serve" : "no answer")
-                    + HeapCheck.check(server, findings)
-                            .map(contents -> "; " + contents.znodes() + " znodes with "
-                                    + ByteSize.text(contents.bytes()) + ", for which Quorate " + contents.need())
-                            .orElse("")));
+            servers.forEach(this::summarize);
         }
         return this;
     }
 
-    private void directories(ConfiguredServer configured) {
-        Path data = configured.data();
-        Path log = configured.log();
-        if (data == null || log == null) {
-            return;
-        }
+    private void summarize(RunningServer server) {
+        String state = server.answersAtAll() ? "runs, but does not serve" : "no answer";
+        String version = server.version().orElse(server.refuses() ? "runs, but " + server.silence() : state);
+        String size = HeapCheck.check(server, findings)
+                .map(contents -> "; " + contents.znodes() + " znodes with " + ByteSize.text(contents.bytes())
+                        + ", for which Quorate " + contents.need())
+                .orElse("");
+        summary.add(
+                server.name() + ": " + server.mode().map(mode -> mode + ", ").orElse("") + version + size);
+    }
+
+    private void directories(ConfiguredServer configured, Path data, Path log) {
         try {
             Optional<String> runningServer = ServerProcessFinder.of(configured);
             boolean inUse = runningServer.isPresent();
-            if (!DirectoryCheck.check(configured, inUse, findings)) {
+            if (!new DirectoryCheck(configured, inUse, findings).check(data, log)) {
                 summary.add(data + ": no data yet");
                 return;
             }
             int longest = longestRecord(configured, data, log, inUse);
             DataFiles folder = DataFiles.read(data, log, longest, inUse);
             SnapshotCheck.check(configured, folder, findings);
-            LogFileCheck.check(folder, findings);
+            new LogFileCheck(folder, findings).check();
             EpochCheck.check(folder, findings);
             DiskSpaceCheck.check(configured, folder, findings);
             String start = inUse

@@ -3,15 +3,13 @@ package io.quorate.doctor;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
-import io.quorate.command.Confirmation;
 import io.quorate.command.DirectoryOptions;
 import io.quorate.command.ServerList;
 import io.quorate.command.ServerLogging;
+import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Finding;
-import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.FindingsReport;
 import io.quorate.doctor.findings.Repair;
-import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerProcessFinder;
 import io.quorate.probe.Probe;
@@ -26,29 +24,22 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Prints what is wrong or risky with a server's configuration and files, and with a running ensemble.
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
         description = {
             "Checks configurations, data directories and running servers, Quorate's or Apache's, and prints what is wrong"
                     + " or risky and what to do about it. Checking changes nothing.",
             "Exit code 0: nothing is wrong (notes do not count). 1: something is wrong. 2: invalid arguments."
         })
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends Subcommand {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             arity = "0..*",
@@ -83,27 +74,22 @@ public final class DoctorCommand implements Callable<Integer> {
     private @Nullable Long myId;
 
     @Override
-    public Integer call() throws InterruptedException {
-        try {
-            ServerLogging.turnOff();
-            List<ServerAddress> addresses = servers == null ? List.of() : ServerList.parse(servers);
-            check();
-            Doctor doctor = doctor(addresses);
-            doctor.summary().forEach(this::say);
-            say("");
-            FindingsReport.lines(doctor.findings()).forEach(this::say);
-            if (repair) {
-                doctor = repair(doctor, addresses);
-            }
-            Findings findings = doctor.findings();
-            return findings.count(Severity.ERROR) + findings.count(Severity.WARNING) > 0 ? 1 : 0;
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 2;
+    protected int run() throws InterruptedException {
+        blameArguments(true);
+        ServerLogging.turnOff();
+        List<ServerAddress> addresses = servers == null ? List.of() : ServerList.parse(servers);
+        check();
+        Doctor doctor = doctor(addresses);
+        doctor.summary().forEach(this::say);
+        say("");
+        FindingsReport.lines(doctor.findings()).forEach(this::say);
+        if (repair) {
+            doctor = repair(doctor, addresses);
         }
+        return doctor.findings().hasProblems() ? 1 : 0;
     }
 
-    private void check() throws CommandException {
+    private void check() {
         Path data = directories.data();
         Path log = directories.log();
         if (files.isEmpty() && data == null && servers == null) {
@@ -128,7 +114,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private List<ConfiguredServer> configurations() throws CommandException {
+    private List<ConfiguredServer> configurations() {
         Path data = directories.data();
         Path log = directories.log();
         List<ConfiguredServer> configurations = new ArrayList<>();
@@ -145,14 +131,14 @@ public final class DoctorCommand implements Callable<Integer> {
         return configurations;
     }
 
-    private Doctor doctor(List<ServerAddress> addresses) throws CommandException, InterruptedException {
+    private Doctor doctor(List<ServerAddress> addresses) throws InterruptedException {
         List<ConfiguredServer> configurations = configurations();
         Probe probe = addresses.isEmpty() ? Probe.PLAIN : client.read().probe();
         return new Doctor(configurations, addresses, myId == null ? OptionalLong.empty() : OptionalLong.of(myId))
                 .run(probe);
     }
 
-    private Doctor repair(Doctor before, List<ServerAddress> addresses) throws CommandException, InterruptedException {
+    private Doctor repair(Doctor before, List<ServerAddress> addresses) throws InterruptedException {
         List<Repair> repairs = before.findings().all().stream()
                 .map(Finding::repair)
                 .filter(Objects::nonNull)
@@ -170,7 +156,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         say("What will be done:");
         repairs.forEach(one -> say("  " + one.sentence()));
-        if (!yes && !Confirmation.ask(spec.commandLine().getOut())) {
+        if (!yes && !confirms()) {
             say("Nothing was done.");
             return before;
         }
@@ -182,7 +168,7 @@ public final class DoctorCommand implements Callable<Integer> {
         return after;
     }
 
-    private void apply(List<Repair> repairs) throws CommandException {
+    private void apply(List<Repair> repairs) {
         String aside = "doctor-" + TIME.format(LocalDateTime.now(java.time.ZoneId.systemDefault()));
         for (Repair one : repairs) {
             try {
@@ -192,9 +178,5 @@ public final class DoctorCommand implements Callable<Integer> {
                         "It went wrong, and nothing more was done: " + one.sentence() + " " + failure);
             }
         }
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(line);
     }
 }

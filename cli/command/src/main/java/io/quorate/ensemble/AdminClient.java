@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.Tls;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
 import io.quorate.command.PrintableText;
 import io.quorate.model.ServerId;
-import io.quorate.shell.session.Credentials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -27,17 +27,16 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// Sends commands to the admin port of one server.
-public final class AdminClient {
+public record AdminClient(
+        AdminPort port,
+        ClientConfiguration configuration,
+        @Nullable Credentials credentials) {
     private static final int CONNECT_MILLIS = 3_000;
 
     /// Longer than a server waits for a change of leader.
     private static final int REPLY_MILLIS = 20_000;
 
     private static final int MAX_REPLY_BYTES = 1 << 16;
-
-    private final AdminPort port;
-    private final ClientConfiguration configuration;
-    private final @Nullable Credentials credentials;
 
     /// @param fields the numbers and texts at the top of a JSON reply
     private record Reply(int status, boolean asksForToken, Map<String, String> fields) {
@@ -46,15 +45,9 @@ public final class AdminClient {
         }
     }
 
-    public AdminClient(AdminPort port, ClientConfiguration configuration, @Nullable Credentials credentials) {
-        this.port = port;
-        this.configuration = configuration;
-        this.credentials = credentials;
-    }
-
     /// Whether the port belongs to this server, as far as it tells without credentials. Another program, or a server
     /// of another ensemble, may have the default port.
-    boolean belongsTo(Contact contact) throws CommandException {
+    boolean belongsTo(Contact contact) {
         try {
             Reply reply = send("GET", "configuration", null);
             String id = reply.fields().getOrDefault("server_id", "");
@@ -75,7 +68,7 @@ public final class AdminClient {
     ///
     /// @return the former leader, if the server names it
     /// @throws CommandException with the reason and the remedy
-    public Optional<String> changeLeader(ServerId server) throws CommandException {
+    public Optional<String> changeLeader(ServerId server) {
         Reply reply = sendAuthorized("leader_change?server=" + server);
         if (reply.asksForToken()) {
             throw tokenProblem();
@@ -99,7 +92,7 @@ public final class AdminClient {
     }
 
     /// A request has one identity, so each is tried in turn.
-    private Reply sendAuthorized(String command) throws CommandException {
+    private Reply sendAuthorized(String command) {
         List<String> identities = new ArrayList<>();
         if (credentials != null) {
             identities.add(credentials.scheme() + " " + new String(credentials.secret(), StandardCharsets.UTF_8));
@@ -134,7 +127,7 @@ public final class AdminClient {
                         : port + " rejects the token in " + port.token() + ". Each server has its own.");
     }
 
-    private Reply send(String method, String command, @Nullable String identity) throws IOException, CommandException {
+    private Reply send(String method, String command, @Nullable String identity) throws IOException {
         HttpURLConnection http =
                 (HttpURLConnection) URI.create(port.url(command)).toURL().openConnection(Proxy.NO_PROXY);
         try {
@@ -167,7 +160,7 @@ public final class AdminClient {
     }
 
     /// The token goes into a cookie, as the identity needs the header `Authorization`.
-    private void setHeaders(HttpURLConnection http, @Nullable String identity) throws CommandException {
+    private void setHeaders(HttpURLConnection http, @Nullable String identity) {
         Path file = port.token();
         try {
             if (identity != null) {

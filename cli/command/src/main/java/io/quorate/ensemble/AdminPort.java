@@ -23,7 +23,7 @@ public record AdminPort(
     /// The admin port of a server on this machine.
     ///
     /// @throws CommandException if it has none, or chooses it at each start
-    public static AdminPort of(ServerConfig config) throws CommandException {
+    public static AdminPort of(ServerConfig config) {
         ServerConfig.Admin admin = config.admin();
         if (!admin.enabled()) {
             throw new CommandException("The admin port is off in " + config.file() + ". Remove admin.enableServer=false"
@@ -43,7 +43,7 @@ public record AdminPort(
     }
 
     /// Reads `host`, `host:port` or a URL. Its path, if any, is that of the commands.
-    static AdminPort parse(String text) throws CommandException {
+    static AdminPort parse(String text) {
         try {
             URI url = new URI(text.contains("://") ? text : "http://" + text);
             boolean https = "https".equals(url.getScheme());

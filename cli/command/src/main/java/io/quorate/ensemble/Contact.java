@@ -6,12 +6,10 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
-import io.quorate.installation.ServerRelease;
+import io.quorate.command.Credentials;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
-import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
-import io.quorate.shell.session.Credentials;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
@@ -122,10 +120,6 @@ record Contact(
         return config != null;
     }
 
-    boolean isQuorate() {
-        return server.version().filter(ServerRelease::isQuorate).isPresent();
-    }
-
     /// Why it does not count for a quorum, as the rest of a sentence that begins with its name.
     String problem() {
         if (!obstacle.isEmpty()) {
@@ -140,8 +134,7 @@ record Contact(
         if (server.is("standalone")) {
             return "is standalone";
         }
-        if (server.is("read-only")
-                || FourLetterWord.isNotServing(server.answers().getOrDefault("srvr", ""))) {
+        if (server.is("read-only") || server.isLooking()) {
             return "has no leader";
         }
         return server.isServing() ? "completes no sync within " + TIMEOUT_MILLIS / 1000 + " s" : "serves no clients";

@@ -1,8 +1,10 @@
 package io.quorate.ensemble;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.Sentences;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
+import io.quorate.probe.Concurrently;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.util.ArrayList;
@@ -12,10 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,18 +51,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
 
     private static List<Contact> contact(Collection<ServerAddress> addresses, ServerSessions sessions)
             throws InterruptedException {
-        List<Contact> contacts = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Contact>> replies = addresses.stream()
-                    .map(address -> threads.submit(() -> Contact.make(address, sessions)))
-                    .toList();
-            for (Future<Contact> reply : replies) {
-                contacts.add(reply.get());
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
-        return contacts;
+        return Concurrently.ask(addresses, address -> Contact.make(address, sessions));
     }
 
     /// The first server that is in sync defines the ensemble.
@@ -212,8 +199,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
 
     /// For a name that {@link #idOf(ServerName)} does not find.
     String notFound(ServerName name) {
-        String ids =
-                members().stream().map(member -> member.server().toString()).collect(Collectors.joining(", "));
+        String ids = Sentences.list(members().stream().map(Member::server));
         return switch (name) {
             case ServerName.ById ignored -> "The ensemble has no " + name + "; its servers are " + ids + ".";
             case ServerName.ByAddress ignored ->

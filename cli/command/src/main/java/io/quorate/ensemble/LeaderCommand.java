@@ -5,6 +5,7 @@ import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
+import io.quorate.command.Subcommand;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -12,29 +13,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Shows the leader, or asks it to hand over.
 @Command(
         name = "leader",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows the leader of a running ensemble, or makes another server the leader.",
             "A change needs the admin port of any one server, and all permissions on the znode /. The admin port of a"
                     + " server on this machine is found without options.",
             "Exit code 0: the server is the leader. 1: not so, or unknown. 2: invalid arguments."
         })
-public final class LeaderCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class LeaderCommand extends Subcommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "SERVER",
@@ -92,28 +86,19 @@ public final class LeaderCommand implements Callable<Integer> {
             ServerSessions sessions) {}
 
     @Override
-    public Integer call() throws InterruptedException {
-        Request request;
-        try {
-            request = request();
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 2;
-        }
-        try {
-            ServerName name = request.name();
-            spec.commandLine().getOut().println(name == null ? show(request) : change(request, name));
-            return 0;
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 1;
-        }
+    protected int run() throws InterruptedException {
+        blameArguments(true);
+        Request request = request();
+        blameArguments(false);
+        ServerName name = request.name();
+        say(name == null ? show(request) : change(request, name));
+        return 0;
     }
 
-    private Request request() throws CommandException {
+    private Request request() {
         ClientConfiguration configuration = client.read();
         ServerConfig config = configFile == null ? null : LocalConfigs.read(configFile, List.of());
-        boolean listsServers = spec.commandLine().getParseResult().hasMatchedOption("--server");
+        boolean listsServers = commandLine().getParseResult().hasMatchedOption("--server");
         List<ServerAddress> own = config == null ? List.of() : LocalServers.clientAddresses(config);
         ServerSessions sessions = new ServerSessions(configuration, auth);
         return new Request(
@@ -127,7 +112,7 @@ public final class LeaderCommand implements Callable<Integer> {
                 sessions);
     }
 
-    private static String show(Request request) throws CommandException, InterruptedException {
+    private static String show(Request request) throws InterruptedException {
         EnsembleSurvey survey = EnsembleSurvey.of(request.listed(), null, request.sessions());
         Optional<Contact> standalone = survey.standalone(null);
         if (standalone.isPresent()) {
@@ -150,7 +135,7 @@ public final class LeaderCommand implements Callable<Integer> {
                                 + ". Name all servers in --server."));
     }
 
-    private String change(Request request, ServerName name) throws CommandException, InterruptedException {
+    private String change(Request request, ServerName name) throws InterruptedException {
         ServerConfig config = request.config();
         AdminPort port = request.admin() != null || config == null ? request.admin() : AdminPort.of(config);
         if (port != null && name instanceof ServerName.ById(ServerId id)) {
@@ -162,7 +147,7 @@ public final class LeaderCommand implements Callable<Integer> {
         if (leader.flatMap(survey::idOf).equals(Optional.of(id))) {
             return alreadyLeads(id);
         }
-        if (leader.isPresent() && !leader.get().isQuorate()) {
+        if (leader.isPresent() && !leader.get().server().isQuorate()) {
             throw new CommandException(
                     "Cannot change the leader: " + leader.get().address() + " runs ZooKeeper, which"
                             + " cannot hand over. Restart it to cause an election.");
@@ -170,7 +155,7 @@ public final class LeaderCommand implements Callable<Integer> {
         return change(request, port == null ? findAdminPort(request, survey) : port, id);
     }
 
-    private static ServerId resolve(EnsembleSurvey survey, ServerName name) throws CommandException {
+    private static ServerId resolve(EnsembleSurvey survey, ServerName name) {
         Optional<Contact> standalone = survey.standalone(name);
         if (standalone.isPresent()) {
             throw new CommandException(standalone.get().address() + " is standalone: no other server could lead.");
@@ -185,7 +170,7 @@ public final class LeaderCommand implements Callable<Integer> {
         throw noLeader(survey);
     }
 
-    private String change(Request request, AdminPort port, ServerId id) throws CommandException {
+    private String change(Request request, AdminPort port, ServerId id) {
         Optional<String> former = client(request, port).changeLeader(id);
         return former.equals(Optional.of(id.toString()))
                 ? alreadyLeads(id)
@@ -205,10 +190,10 @@ public final class LeaderCommand implements Callable<Integer> {
     }
 
     /// Prefers servers on this machine, whose configurations say where the port is.
-    private AdminPort findAdminPort(Request request, EnsembleSurvey survey) throws CommandException {
+    private AdminPort findAdminPort(Request request, EnsembleSurvey survey) {
         List<Contact> candidates = survey.contacts().stream()
                 .filter(contact -> contact.isInSync()
-                        ? contact.isQuorate()
+                        ? contact.server().isQuorate()
                         : !contact.obstacle().isEmpty())
                 .toList();
         List<ServerConfig> running = LocalConfigs.running();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Relates client addresses to the configurations of the servers that run on this machine.
-final class LocalServers {
+public final class LocalServers {
     private LocalServers() {}
 
     /// The client addresses of running servers whose ensemble has a member at one of these addresses.
@@ -35,7 +35,7 @@ final class LocalServers {
     }
 
     /// Where a server of this machine serves clients: the plain port first.
-    static List<ServerAddress> clientAddresses(ServerConfig config) {
+    public static List<ServerAddress> clientAddresses(ServerConfig config) {
         List<ServerAddress> addresses = new ArrayList<>();
         ServerConfig.ClientTls tls = config.clientTls();
         if (config.clients().port() > 0) {

@@ -22,7 +22,7 @@ public sealed interface ServerName {
     }
 
     /// Reads `2`, `server.2`, `host` or `host:port`.
-    static ServerName parse(String text) throws CommandException {
+    static ServerName parse(String text) {
         String expected = "; expected the id of one server, or the host:port of its client port.";
         if (text.matches("(server\\.)?\\d{1,18}")) {
             return new ById(new ServerId(Long.parseLong(text.substring(text.indexOf('.') + 1))));

@@ -7,10 +7,9 @@ import io.quorate.client.Sasl;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
-import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Credentials;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +24,11 @@ public final class ServerSessions {
 
     /// @param auth the value of `--auth`; null if there is none
     /// @throws CommandException naming the store, login or credentials that are invalid
-    public ServerSessions(ClientConfiguration configuration, @Nullable String auth) throws CommandException {
+    public ServerSessions(ClientConfiguration configuration, @Nullable String auth) {
         probe = configuration.probe();
         secure = configuration.sessions();
         String text = configuration.credentials(auth);
-        try {
-            credentials = text == null ? null : Credentials.parse(text);
-        } catch (CommandFailedException e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
-        }
+        credentials = text == null ? null : Credentials.parse(text);
     }
 
     Probe probe() {

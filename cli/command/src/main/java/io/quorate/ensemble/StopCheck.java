@@ -77,8 +77,7 @@ public record StopCheck(
         if (!unchecked.isEmpty() && StopVerdict.of(config, atBest, server).answer() == Answer.YES) {
             // Servers that share a host and have no client port in their lines are known only by their replies.
             boolean someAreDown = !survey.problems().isEmpty();
-            String reason = "The state of " + (unchecked.size() == 1 ? "server " : "servers ")
-                    + Sentences.enumerate(unchecked) + " is not known"
+            String reason = "The state of " + Sentences.servers(unchecked) + " is not known"
                     + (someAreDown ? ": " + survey.problems() + "." : "; name all servers in --server.");
             return unknown(survey, server, reason, someAreDown);
         }

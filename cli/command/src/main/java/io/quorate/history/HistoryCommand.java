@@ -2,6 +2,7 @@ package io.quorate.history;
 
 import io.quorate.command.DataDirectoryOptions;
 import io.quorate.command.PrintableText;
+import io.quorate.command.Subcommand;
 import io.quorate.model.Zxid;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.storage.RealDisk;
@@ -11,33 +12,25 @@ import io.quorate.storage.inspection.ZnodeChangeReader;
 import io.quorate.storage.log.LogTail;
 import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Who created, changed and deleted a znode, and when.
 @Command(
         name = "history",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints who created, changed and deleted a znode, when, and its data before and after.",
             "It reads the log of one server, Quorate's or Apache's, running or stopped. Purged log files are missing."
         })
-public final class HistoryCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class HistoryCommand extends Subcommand {
     @Mixin
     private DataDirectoryOptions place = new DataDirectoryOptions();
 
@@ -51,33 +44,27 @@ public final class HistoryCommand implements Callable<Integer> {
     private boolean json;
 
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         String wanted = path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         if (!wanted.startsWith("/")) {
-            spec.commandLine().getErr().println("'" + path + "' is not a path of a znode: paths begin with /.");
-            return 2;
+            return fail(2, "'" + path + "' is not a path of a znode: paths begin with /.");
         }
         DataFileReader reader = new DataFileReader(new RealDisk());
-        PrintWriter out = spec.commandLine().getOut();
         int[] count = new int[1];
         Predicate<String> concerns = below ? other -> ZnodePaths.isWithin(other, wanted) : wanted::equals;
         ZnodeChangeReader changes = new ZnodeChangeReader(concerns, change -> {
             count[0]++;
-            out.println(json ? json(change) : PrintableText.of(ZnodeChangeText.line(change)));
+            say(json ? json(change) : PrintableText.of(ZnodeChangeText.line(change)));
         });
-        List<Path> logs = reader.logs(place.logs(spec.commandLine()));
+        List<Path> logs = reader.logs(place.logs(commandLine()));
         begin(reader, logs, changes);
         for (Path log : logs) {
             DataFileReader.End end = reader.read(log, changes::add);
             if (end.tail() != LogTail.CLEAN) {
-                spec.commandLine().getErr().println(end.problem());
+                warn(end.problem());
             }
         }
-        out.flush();
-        if (count[0] == 0) {
-            spec.commandLine().getErr().println("The log that is left does not tell of " + wanted + ".");
-        }
-        return count[0] == 0 ? 1 : 0;
+        return count[0] == 0 ? fail(1, "The log that is left does not tell of " + wanted + ".") : 0;
     }
 
     /// Reads what existed before the log begins from a snapshot, if one is old enough.
@@ -87,7 +74,7 @@ public final class HistoryCommand implements Callable<Integer> {
         }
         String name = logs.getFirst().getFileName().toString();
         Zxid first = new Zxid(Long.parseUnsignedLong(name.substring(name.indexOf('.') + 1), 16));
-        Optional<Zxid> unused = reader.readSnapshotAtOrBefore(place.snapshots(spec.commandLine()), first, changes);
+        Optional<Zxid> unused = reader.readSnapshotAtOrBefore(place.snapshots(commandLine()), first, changes);
     }
 
     private static String json(ZnodeChange change) {

@@ -1,10 +1,9 @@
 package io.quorate.history;
 
 import io.quorate.command.PrintableText;
+import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.storage.inspection.ZnodeChange;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import io.quorate.subtree.ExportWriter;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -22,16 +21,9 @@ final class ZnodeChangeText {
     private ZnodeChangeText() {}
 
     static String line(ZnodeChange change) {
-        StringBuilder line = new StringBuilder()
-                .append(time(change.header().timeMillis()))
-                .append("  zxid ")
-                .append(change.header().zxid())
-                .append("  session ")
-                .append(change.header().session())
-                .append("  ")
-                .append(change.path())
-                .append(' ')
-                .append(change.description());
+        TxnHeader header = change.header();
+        StringBuilder line = new StringBuilder(time(header.timeMillis()) + "  zxid " + header.zxid() + "  session "
+                + header.session() + "  " + change.path() + " " + change.description());
         if (change.after() != null) {
             line.append(": ").append(value(change.after()));
         }
@@ -65,14 +57,7 @@ final class ZnodeChangeText {
 
     /// Null if the data are not text: not UTF-8, or with control characters other than tabs and line ends.
     static @Nullable String text(byte[] data) {
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(data))
-                    .toString();
-            return text.chars().anyMatch(c -> Character.isISOControl(c) && "\t\n\r".indexOf(c) < 0) ? null : text;
-        } catch (CharacterCodingException ignored) {
-            return null;
-        }
+        String text = ExportWriter.textOrNull(data);
+        return text == null || text.chars().anyMatch(c -> c > ' ' && Character.isISOControl(c)) ? null : text;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.init;
 
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -43,8 +42,7 @@ record Authorities(Credential servers, Credential clients) {
         }
     }
 
-    static Authorities create(Keytool keytool)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+    static Authorities create(Keytool keytool) throws IOException, GeneralSecurityException, InterruptedException {
         // A client of several ensembles tells their authorities apart by name.
         String suffix = PrivateFiles.newSecret().substring(0, NAME_SUFFIX_LENGTH);
         return new Authorities(
@@ -52,7 +50,7 @@ record Authorities(Credential servers, Credential clients) {
                 keytool.create("CN=Quorate clients " + suffix, AUTHORITY, 2 * MAX_DAYS, null));
     }
 
-    static Authorities read(Path directory) throws CommandException {
+    static Authorities read(Path directory) {
         return new Authorities(
                 Credential.read(directory.resolve(SERVERS_FILE)), Credential.read(directory.resolve(CLIENTS_FILE)));
     }
@@ -67,8 +65,7 @@ record Authorities(Credential servers, Credential clients) {
 
     /// Keys and names stay, so the old and the new certificate of an authority verify the same signatures, and
     /// machines can get the new one in any order.
-    Authorities renewed(Keytool keytool)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+    Authorities renewed(Keytool keytool) throws IOException, GeneralSecurityException, InterruptedException {
         return new Authorities(
                 keytool.renew(servers, AUTHORITY, 2 * MAX_DAYS, servers),
                 keytool.renew(clients, AUTHORITY, 2 * MAX_DAYS, clients));

@@ -21,7 +21,7 @@ record Credential(PrivateKey key, X509Certificate certificate) {
     private static final int PEM_COLUMNS = 64;
 
     /// Reads what {@link #pem} has written.
-    static Credential read(Path file) throws CommandException {
+    static Credential read(Path file) {
         try {
             X509KeyManager keys =
                     (X509KeyManager) KeyMaterial.keyManagers(new KeyFile(file, KeyFile.Form.PEM, null))[0];

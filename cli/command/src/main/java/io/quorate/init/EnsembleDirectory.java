@@ -3,7 +3,7 @@ package io.quorate.init;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.Ownership;
+import io.quorate.command.LocalFiles;
 import io.quorate.command.PrintableText;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -63,7 +63,7 @@ final class EnsembleDirectory implements AutoCloseable {
         this.now = now;
         this.lock = lock;
         work = root.resolve(".work");
-        PrivateFiles.deleteAll(work);
+        LocalFiles.deleteAll(work);
         keytool = new Keytool(PrivateFiles.createDirectory(work), now);
     }
 
@@ -72,7 +72,7 @@ final class EnsembleDirectory implements AutoCloseable {
     /// @param root an absolute path
     /// @param credentials of the super user, as `user:password`
     static void create(Path root, Settings settings, List<Host> hosts, String credentials, Instant now)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         try {
             PrivateFiles.createDirectory(root);
         } catch (FileAlreadyExistsException e) {
@@ -89,13 +89,13 @@ final class EnsembleDirectory implements AutoCloseable {
             complete = true;
         } finally {
             if (!complete) {
-                PrivateFiles.deleteAll(root);
+                LocalFiles.deleteAll(root);
             }
         }
     }
 
     /// @param root an absolute path
-    static EnsembleDirectory open(Path root, Instant now) throws IOException, CommandException {
+    static EnsembleDirectory open(Path root, Instant now) throws IOException {
         if (Files.notExists(root)) {
             throw new CommandException(
                     "There is no directory " + root + ". Name the one that quorate init has written with --dir.");
@@ -107,8 +107,7 @@ final class EnsembleDirectory implements AutoCloseable {
         return locked(root, Settings.read(root.resolve(SETTINGS)), now);
     }
 
-    private static EnsembleDirectory locked(Path root, Settings settings, Instant now)
-            throws IOException, CommandException {
+    private static EnsembleDirectory locked(Path root, Settings settings, Instant now) throws IOException {
         FileChannel lock = PrivateFiles.open(root.resolve(".lock"), StandardOpenOption.CREATE);
         try {
             if (lock.tryLock() == null) {
@@ -126,7 +125,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     private void fill(List<Host> hosts, String credentials)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         Authorities authorities = settings.secure() ? Authorities.create(keytool) : null;
         PrivateFiles.createDirectory(root.resolve(HOSTS));
         for (Host host : hosts) {
@@ -147,8 +146,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     /// @param name has been checked
-    Host addHost(String name, int days)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+    Host addHost(String name, int days) throws IOException, GeneralSecurityException, InterruptedException {
         List<Host> members = hosts();
         Host host = Host.after(members, name);
         settings.checkApart(List.of(members.getFirst(), host));
@@ -157,8 +155,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     /// @param name has been checked
-    void addClient(String name, int days)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+    void addClient(String name, int days) throws IOException, GeneralSecurityException, InterruptedException {
         Authorities authorities = authoritiesFor(days);
         if (Files.exists(root.resolve(CLIENTS).resolve(name), LinkOption.NOFOLLOW_LINKS)) {
             throw new CommandException("There is a client " + name + " in " + root.resolve(CLIENTS)
@@ -170,7 +167,7 @@ final class EnsembleDirectory implements AutoCloseable {
     /// Gives every key a new certificate. Nothing is replaced before all are made.
     ///
     /// @return whether the authorities got new certificates, too
-    boolean renew(int days) throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+    boolean renew(int days) throws IOException, GeneralSecurityException, InterruptedException {
         Authorities authorities = authorities();
         Map<Path, byte[]> files = new LinkedHashMap<>();
         boolean extended = !authorities.lastFor(Authorities.MAX_DAYS, now);
@@ -195,7 +192,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     /// The hosts that have a directory, by id.
-    List<Host> hosts() throws IOException, CommandException {
+    List<Host> hosts() throws IOException {
         List<Host> hosts = new ArrayList<>();
         for (String name : directoriesIn(HOSTS)) {
             Path directory = root.resolve(HOSTS).resolve(name);
@@ -232,7 +229,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     /// The name becomes a directory, the subject of a certificate and a znode.
-    static String checkedClient(String name) throws CommandException {
+    static String checkedClient(String name) {
         if (!name.matches("[A-Za-z0-9][\\w.-]{0,63}")) {
             throw new CommandException("'" + PrintableText.of(name) + "' is not a name for a client. Expected up to 64"
                     + " letters a to z, digits, dots, hyphens and underscores, with a letter or digit first.");
@@ -243,7 +240,7 @@ final class EnsembleDirectory implements AutoCloseable {
         return name;
     }
 
-    private Authorities authorities() throws CommandException {
+    private Authorities authorities() {
         if (!settings.secure()) {
             throw new CommandException(
                     root + " was written without --secure, so it has no certificates, and its" + " clients need none.");
@@ -251,7 +248,7 @@ final class EnsembleDirectory implements AutoCloseable {
         return Authorities.read(root.resolve(AUTHORITY));
     }
 
-    private Authorities authoritiesFor(int days) throws CommandException {
+    private Authorities authoritiesFor(int days) {
         Authorities authorities = authorities();
         if (!authorities.lastFor(days, now)) {
             throw new CommandException("The authority expires at " + authorities.end()
@@ -270,7 +267,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     private void writeHost(Host host, List<Host> voters, @Nullable Authorities authorities, int days)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         Path draft = PrivateFiles.createDirectory(work.resolve("host"));
         PrivateFiles.write(PrivateFiles.createDirectory(draft.resolve(DATA)).resolve("myid"), host.id() + "\n");
         Path config = PrivateFiles.createDirectory(draft.resolve(CONFIG));
@@ -282,11 +279,11 @@ final class EnsembleDirectory implements AutoCloseable {
                     ConfigTexts.hostClient(settings.configDirectory(host)));
             KeyFiles.ofServer(host, config).create(authorities, keytool, days);
         }
-        Ownership.passToOwnerOfDirectory(Files.move(draft, root.resolve(HOSTS).resolve(host.name())));
+        LocalFiles.passToOwnerOfDirectory(Files.move(draft, root.resolve(HOSTS).resolve(host.name())));
     }
 
     private void writeClient(String name, List<Host> hosts, Authorities authorities, int days)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         Path target = root.resolve(CLIENTS).resolve(name);
         Path draft = PrivateFiles.createDirectory(work.resolve("client"));
         PrivateFiles.write(draft.resolve(ConfigTexts.CLIENT_CONFIGURATION), ConfigTexts.application(target.toString()));
@@ -295,7 +292,7 @@ final class EnsembleDirectory implements AutoCloseable {
                 ConfigTexts.kafka(target.toString(), settings.connectString(hosts) + "/" + name));
         PrivateFiles.write(draft.resolve(KeyFiles.PASSWORD), PrivateFiles.newSecret() + "\n");
         KeyFiles.ofApplication(name, draft).create(authorities, keytool, days);
-        Ownership.passToOwnerOfDirectory(Files.move(draft, target));
+        LocalFiles.passToOwnerOfDirectory(Files.move(draft, target));
     }
 
     /// Each file is replaced atomically: a server may be using it.
@@ -303,14 +300,14 @@ final class EnsembleDirectory implements AutoCloseable {
         Path draft = work.resolve("draft");
         for (Map.Entry<Path, byte[]> file : files.entrySet()) {
             PrivateFiles.write(draft, file.getValue());
-            Ownership.passToOwnerOfDirectory(Files.move(draft, file.getKey(), StandardCopyOption.ATOMIC_MOVE));
+            LocalFiles.passToOwnerOfDirectory(Files.move(draft, file.getKey(), StandardCopyOption.ATOMIC_MOVE));
         }
     }
 
     @Override
     public void close() throws IOException {
         try (lock) {
-            PrivateFiles.deleteAll(work);
+            LocalFiles.deleteAll(work);
         }
     }
 }

@@ -16,7 +16,7 @@ record Host(long id, String name) {
     private static final int MAX_NAME_LENGTH = 253;
 
     /// The servers of a new ensemble, with ids from 1.
-    static List<Host> numbered(List<String> names) throws CommandException {
+    static List<Host> numbered(List<String> names) {
         List<Host> hosts = new ArrayList<>();
         for (String name : names) {
             hosts.add(after(hosts, name));
@@ -29,7 +29,7 @@ record Host(long id, String name) {
     }
 
     /// One more server, with the next id.
-    static Host after(List<Host> others, String typed) throws CommandException {
+    static Host after(List<Host> others, String typed) {
         Host host = new Host(others.stream().mapToLong(Host::id).max().orElse(0) + 1, checked(typed));
         for (Host other : others) {
             if (other.name.equals(host.name)) {
@@ -46,7 +46,7 @@ record Host(long id, String name) {
     }
 
     /// Returns the name in lower case.
-    static String checked(String typed) throws CommandException {
+    static String checked(String typed) {
         String name = typed.toLowerCase(Locale.ROOT);
         String problem = problem(name);
         if (!problem.isEmpty()) {

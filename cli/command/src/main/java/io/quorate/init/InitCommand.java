@@ -1,10 +1,9 @@
 package io.quorate.init;
 
-import io.quorate.auth.Authentication;
-import io.quorate.auth.DigestScheme;
 import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
+import io.quorate.command.Subcommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,19 +12,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Writes the files of a new ensemble, and later those of further hosts and clients.
 @Command(
         name = "init",
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         customSynopsis = {
             "quorate init [--secure] [OPTION]... HOST...",
@@ -39,11 +34,8 @@ import picocli.CommandLine.Spec;
                     + " --renew.",
             "Exit code 0: done. 1: the directory does not allow it. 2: invalid arguments."
         })
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends Subcommand {
     private static final int DEFAULT_DAYS = 365;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             arity = "0..*",
@@ -103,32 +95,15 @@ public final class InitCommand implements Callable<Integer> {
         this.clock = clock;
     }
 
-    /// The work that valid arguments ask for.
-    private interface Task {
-        /// Returns the lines to print.
-        List<String> run() throws IOException, GeneralSecurityException, InterruptedException, CommandException;
-    }
-
-    /// The same in a directory that exists.
-    private interface Change {
-        List<String> apply(EnsembleDirectory ensemble, Instructions instructions, int validDays)
-                throws IOException, GeneralSecurityException, InterruptedException, CommandException;
-    }
-
     @Override
-    public Integer call() throws InterruptedException {
+    protected int run() throws InterruptedException {
         Path root = directory.toAbsolutePath().normalize();
-        Task task;
+        blameArguments(true);
+        checkArguments(root);
         try {
-            task = task(root, clock.instant());
-        } catch (CommandException e) {
-            return fail(2, e.sentence());
-        }
-        try {
-            task.run().forEach(spec.commandLine().getOut()::println);
+            List<String> lines = hostNames.isEmpty() ? change(root, clock.instant()) : create(root, clock.instant());
+            lines.forEach(this::say);
             return 0;
-        } catch (CommandException e) {
-            return fail(1, e.sentence());
         } catch (AccessDeniedException e) {
             return fail(1, "Permission denied: " + e.getFile() + ". Run this as another user, or change --dir.");
         } catch (NoSuchFileException e) {
@@ -144,12 +119,7 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private int fail(int exitCode, String sentence) {
-        spec.commandLine().getErr().println(sentence);
-        return exitCode;
-    }
-
-    private Task task(Path root, Instant now) throws CommandException {
+    private void checkArguments(Path root) {
         long tasks = Stream.of(!hostNames.isEmpty(), newHost != null, newClient != null, renew)
                 .filter(Boolean::booleanValue)
                 .count();
@@ -164,22 +134,10 @@ public final class InitCommand implements Callable<Integer> {
             throw new CommandException("--days is " + days + "; expected 1 to " + Authorities.MAX_DAYS + ".");
         }
         String unused = Settings.checkedDirectory("--dir", root.toString());
-        if (!hostNames.isEmpty()) {
-            return creation(root, now);
-        }
-        Change change = change();
-        return () -> {
-            try (EnsembleDirectory ensemble = EnsembleDirectory.open(root, now)) {
-                Settings settings = ensemble.settings();
-                return change.apply(
-                        ensemble,
-                        new Instructions(root, settings, now),
-                        Objects.requireNonNullElse(days, settings.days()));
-            }
-        };
     }
 
-    private Task creation(Path root, Instant now) throws CommandException {
+    private List<String> create(Path root, Instant now)
+            throws IOException, GeneralSecurityException, InterruptedException {
         List<Host> hosts = Host.numbered(hostNames);
         if (portOffset < 0 || portOffset > Settings.MAX_PORT_OFFSET) {
             throw new CommandException(
@@ -198,41 +156,42 @@ public final class InitCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(dataDirectory, local ? own + EnsembleDirectory.DATA : "/var/lib/quorate"));
         String credentials = "super:" + PrivateFiles.newSecret();
         Settings settings = new Settings(
-                secure, config, data, portOffset, Objects.requireNonNullElse(days, DEFAULT_DAYS), digest(credentials));
+                secure,
+                config,
+                data,
+                portOffset,
+                Objects.requireNonNullElse(days, DEFAULT_DAYS),
+                Credentials.digestId(credentials));
         settings.checkApart(hosts);
-        return () -> {
-            EnsembleDirectory.create(root, settings, hosts, credentials, now);
-            return new Instructions(root, settings, now).afterCreation(hosts);
-        };
+        blameArguments(false);
+        EnsembleDirectory.create(root, settings, hosts, credentials, now);
+        return new Instructions(root, settings, now).afterCreation(hosts);
     }
 
-    private static String digest(String credentials) {
-        var accepted = (Authentication.Accepted)
-                new DigestScheme("SHA1", "").authenticate(credentials.getBytes(StandardCharsets.UTF_8), "");
-        return accepted.identities().getFirst().id();
-    }
-
-    private Change change() throws CommandException {
+    private List<String> change(Path root, Instant now)
+            throws IOException, GeneralSecurityException, InterruptedException {
         for (String option : List.of("--secure", "--config-dir", "--data-dir", "--port-offset")) {
-            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+            if (commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new CommandException(option + " is for a new ensemble. Later runs keep what the first one set.");
             }
         }
-        if (newHost != null) {
-            String name = Host.checked(newHost);
-            return (ensemble, instructions, validDays) -> instructions.afterHost(
-                    ensemble.addHost(name, validDays), ensemble.hosts().size(), validDays);
-        }
-        if (newClient != null) {
-            String name = EnsembleDirectory.checkedClient(newClient);
-            return (ensemble, instructions, validDays) -> {
-                ensemble.addClient(name, validDays);
-                return instructions.afterClient(name, validDays);
-            };
-        }
-        return (ensemble, instructions, validDays) -> {
+        String host = newHost == null ? null : Host.checked(newHost);
+        String client = newClient == null ? null : EnsembleDirectory.checkedClient(newClient);
+        blameArguments(false);
+        try (EnsembleDirectory ensemble = EnsembleDirectory.open(root, now)) {
+            Settings settings = ensemble.settings();
+            Instructions instructions = new Instructions(root, settings, now);
+            int validDays = Objects.requireNonNullElse(days, settings.days());
+            if (host != null) {
+                return instructions.afterHost(
+                        ensemble.addHost(host, validDays), ensemble.hosts().size(), validDays);
+            }
+            if (client != null) {
+                ensemble.addClient(client, validDays);
+                return instructions.afterClient(client, validDays);
+            }
             boolean extended = ensemble.renew(validDays);
             return instructions.afterRenewal(ensemble.hosts(), ensemble.clients(), extended, validDays);
-        };
+        }
     }
 }

@@ -37,7 +37,7 @@ record KeyFiles(Kind kind, Holder holder, Path directory) {
 
     /// Writes the files, with a new key.
     void create(Authorities authorities, Keytool keytool, int days)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         Credential own = keytool.create(holder.subject(), holder.extensions(), days, authorities.signerFor(holder));
         for (Map.Entry<Path, byte[]> file : contents(own, authorities).entrySet()) {
             PrivateFiles.write(file.getKey(), file.getValue());
@@ -46,7 +46,7 @@ record KeyFiles(Kind kind, Holder holder, Path directory) {
 
     /// Returns the content of each file with a new certificate, and writes nothing.
     Map<Path, byte[]> renewed(Authorities authorities, Keytool keytool, int days)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         Credential old = Credential.read(keyStore());
         Credential signer = authorities.signerFor(holder);
         if (!old.certificate()

@@ -62,7 +62,7 @@ final class Keytool {
     /// @param extensions as `keytool -ext` takes them
     /// @param signer null for a self-signed certificate
     Credential create(String subject, List<String> extensions, int days, @Nullable Credential signer)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         writeStore(signer == null ? Map.of() : Map.of(SIGNER, signer));
         List<String> arguments = new ArrayList<>(List.of(
                 "-genkeypair", "-alias", SUBJECT, "-keyalg", "EC", "-groupname", "secp256r1", "-dname", subject));
@@ -81,7 +81,7 @@ final class Keytool {
 
     /// A new certificate for the same key and subject.
     Credential renew(Credential old, List<String> extensions, int days, Credential signer)
-            throws IOException, GeneralSecurityException, InterruptedException, CommandException {
+            throws IOException, GeneralSecurityException, InterruptedException {
         writeStore(Map.of(SUBJECT, old, SIGNER, signer));
         run(List.of("-certreq", "-alias", SUBJECT, "-file", "request"));
         List<String> arguments =
@@ -116,7 +116,7 @@ final class Keytool {
         PrivateFiles.write(directory.resolve(STORE), Credential.bytes(store, password));
     }
 
-    private void run(List<String> arguments) throws IOException, InterruptedException, CommandException {
+    private void run(List<String> arguments) throws IOException, InterruptedException {
         if (!Files.isExecutable(program)) {
             throw new CommandException(
                     "Certificates need " + program + ", which is missing. Name a complete Java in JAVA_HOME.");

@@ -1,11 +1,11 @@
 package io.quorate.init;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.LocalFiles;
 import io.quorate.command.PrintableText;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringWriter;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
@@ -40,10 +40,9 @@ record Settings(
         }
     }
 
-    static Settings read(Path file) throws IOException, CommandException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
+    static Settings read(Path file) throws IOException {
+        try {
+            Properties properties = LocalFiles.readProperties(file, StandardCharsets.UTF_8);
             return new Settings(
                     Boolean.parseBoolean(value(properties, "secure", "true|false")),
                     value(properties, "configDir", "/.*"),
@@ -80,7 +79,7 @@ record Settings(
     /// Rejects a directory that cannot be written into `zoo.cfg` as it is.
     ///
     /// @param option where the user has given it
-    static String checkedDirectory(String option, String directory) throws CommandException {
+    static String checkedDirectory(String option, String directory) {
         String shown = option + " is '" + PrintableText.of(directory) + "'; expected ";
         if (!directory.startsWith("/")) {
             throw new CommandException(shown + "an absolute path, as the hosts see it.");
@@ -92,7 +91,7 @@ record Settings(
     }
 
     /// Servers on loopback addresses share a machine, and must not share directories.
-    void checkApart(List<Host> hosts) throws CommandException {
+    void checkApart(List<Host> hosts) {
         if (hosts.size() > 1
                 && hosts.getFirst().isLoopback()
                 && !(configPattern.contains(HOST) && dataPattern.contains(HOST))) {

@@ -51,17 +51,16 @@ public final class ApacheAdminServer {
     private static String digests(String page) {
         return RECORD.matcher(page)
                 .results()
-                .map(record -> digest(record.group()))
-                .flatMap(Optional::stream)
+                .map(found -> digest(found.group()))
                 .collect(Collectors.joining());
     }
 
-    private static Optional<String> digest(String record) {
+    private static String digest(String record) {
         Matcher zxid = ZXID.matcher(record);
         Matcher digest = DIGEST.matcher(record);
         return zxid.find() && digest.find()
-                ? Optional.of(Long.toHexString(Long.parseLong(zxid.group(1))) + ": " + digest.group(1) + "\n")
-                : Optional.empty();
+                ? Long.toHexString(Long.parseLong(zxid.group(1))) + ": " + digest.group(1) + "\n"
+                : "";
     }
 
     /// The headers and body of the reply to a command; empty if there is none.

@@ -12,8 +12,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The configuration of one server, as far as it can be read, and its directories.
@@ -79,7 +81,7 @@ public record ConfiguredServer(
         return new ConfiguredServer(
                 file,
                 entries,
-                ServerEntry.in(withDynamic(memberEntries(file, entries))),
+                members(file, entries),
                 read == null ? null : read.config(),
                 read == null ? Map.of() : read.checked().warnings(),
                 configError,
@@ -87,6 +89,12 @@ public record ConfiguredServer(
                 ownData,
                 ownLog == null ? ownData : ownLog,
                 flags);
+    }
+
+    /// Where the files are, for a user who names either `version-2` or its parent.
+    public static Path filesIn(Path directory) {
+        Path below = directory.resolve(VERSION_DIRECTORY);
+        return Files.isDirectory(below) ? below : directory;
     }
 
     /// The file with the members, or with the name of their file: the counterpart of `file` in `reconfigDirectory` if
@@ -102,29 +110,19 @@ public record ConfiguredServer(
         return directory == null ? file : directory.resolve(String.valueOf(file.getFileName()));
     }
 
-    private static Map<String, String> memberEntries(Path file, Map<String, String> entries) {
-        Path members = withMembers(file, entries);
-        try {
-            return members.equals(file) ? entries : ConfigText.read(members).entries();
-        } catch (InvalidConfigException ignored) {
-            // The parsed configuration has the same error.
-            return entries;
-        }
+    /// With the lines of the dynamic configuration file, if there is one.
+    private static List<ServerEntry> members(Path file, Map<String, String> entries) {
+        Map<String, String> all = new TreeMap<>(entriesOf(withMembers(file, entries), entries));
+        all.putAll(entriesOf(path(all.get("dynamicConfigFile")), Map.of()));
+        return ServerEntry.in(all);
     }
 
-    /// Adds the lines of the dynamic configuration file, if there is one.
-    private static Map<String, String> withDynamic(Map<String, String> entries) {
-        Path dynamic = path(entries.get("dynamicConfigFile"));
-        if (dynamic == null) {
-            return entries;
-        }
+    private static Map<String, String> entriesOf(@Nullable Path file, Map<String, String> otherwise) {
         try {
-            Map<String, String> all = new TreeMap<>(entries);
-            all.putAll(ConfigText.read(dynamic).entries());
-            return all;
+            return file == null ? otherwise : ConfigText.read(file).entries();
         } catch (InvalidConfigException ignored) {
             // The parsed configuration has the same error.
-            return entries;
+            return otherwise;
         }
     }
 
@@ -164,8 +162,22 @@ public record ConfiguredServer(
                 && !flags.properties().containsKey(key);
     }
 
+    /// Whether a setting is present and has this value, in any case.
+    public boolean sets(String key, String value) {
+        return setting(key, "").equalsIgnoreCase(value);
+    }
+
+    /// The `version-2` directories of snapshots and log: two, one, or none if they are unknown.
+    public List<Path> folders() {
+        return Stream.of(data, log)
+                .filter(Objects::nonNull)
+                .distinct()
+                .map(directory -> directory.resolve(VERSION_DIRECTORY))
+                .toList();
+    }
+
     public boolean isEnsemble() {
-        return voters() > 1 || setting("standaloneEnabled", "true").equalsIgnoreCase("false");
+        return voters() > 1 || sets("standaloneEnabled", "false");
     }
 
     public long voters() {

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// The JVM flags of a server from `java.env` and `zookeeper-env.sh` beside its zoo.cfg. The files are read, not
 /// run, so flags that they compute are missing.
@@ -32,17 +32,15 @@ public record JvmFlags(List<Path> sources, List<String> words) {
         words = List.copyOf(words);
     }
 
-    static JvmFlags beside(@Nullable Path zooCfg) throws IOException {
+    static JvmFlags beside(Path zooCfg) throws IOException {
         List<Path> sources = new ArrayList<>();
         List<String> words = new ArrayList<>();
-        if (zooCfg != null) {
-            for (String name : List.of("zookeeper-env.sh", "java.env")) {
-                Path file = zooCfg.resolveSibling(name);
-                if (Files.isReadable(file)) {
-                    sources.add(file);
-                    // Join continued lines.
-                    read(Files.readString(file, StandardCharsets.ISO_8859_1).replace("\\\n", " "), words);
-                }
+        for (String name : List.of("zookeeper-env.sh", "java.env")) {
+            Path file = zooCfg.resolveSibling(name);
+            if (Files.isReadable(file)) {
+                sources.add(file);
+                // Join continued lines.
+                read(Files.readString(file, StandardCharsets.ISO_8859_1).replace("\\\n", " "), words);
             }
         }
         return new JvmFlags(sources, words);
@@ -104,13 +102,8 @@ public record JvmFlags(List<Path> sources, List<String> words) {
                     : word.startsWith("-XX:MaxHeapSize=") ? word.substring(16) : "";
             Matcher matcher = SIZE.matcher(size);
             if (matcher.matches()) {
-                int shift = switch (matcher.group(2)) {
-                    case "k", "K" -> 10;
-                    case "m", "M" -> 20;
-                    case "g", "G" -> 30;
-                    case "t", "T" -> 40;
-                    default -> 0;
-                };
+                String unit = matcher.group(2).toLowerCase(Locale.ROOT);
+                int shift = 10 * List.of("", "k", "m", "g", "t").indexOf(unit);
                 heap = OptionalLong.of(Long.parseLong(matcher.group(1)) << shift);
             }
         }

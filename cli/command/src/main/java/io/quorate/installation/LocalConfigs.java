@@ -17,7 +17,7 @@ public final class LocalConfigs {
     private LocalConfigs() {}
 
     /// @param arguments the server's command line, as far as it is known
-    public static ServerConfig read(Path file, List<String> arguments) throws CommandException {
+    public static ServerConfig read(Path file, List<String> arguments) {
         try {
             List<String> flags = new ArrayList<>(JvmFlags.beside(file).words());
             flags.addAll(arguments);

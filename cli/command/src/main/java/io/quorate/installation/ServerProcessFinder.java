@@ -26,10 +26,8 @@ public final class ServerProcessFinder {
 
     /// Describes the server, as part of a sentence; empty if none was found.
     public static Optional<String> of(ConfiguredServer configured) {
-        for (Path directory : directories(configured)) {
-            if (isLocked(Inspection.lockFile(directory.resolve(ConfiguredServer.VERSION_DIRECTORY)))) {
-                return Optional.of("a server of Quorate");
-            }
+        if (configured.folders().stream().anyMatch(folder -> isLocked(Inspection.lockFile(folder)))) {
+            return Optional.of("a server of Quorate");
         }
         return process(configured).map(process -> "process " + process.pid()).or(() -> byPort(configured));
     }
@@ -39,31 +37,19 @@ public final class ServerProcessFinder {
         Path data = configured.data();
         Optional<ProcessHandle> named =
                 data == null ? Optional.empty() : ofPidFile(data.resolve("zookeeper_server.pid"));
-        return named.or(() -> byOpenFiles(configured)
-                .or(() -> byCommandLine(configured))
-                .flatMap(ProcessHandle::of)
-                .filter(ProcessHandle::isAlive));
-    }
-
-    private static List<Path> directories(ConfiguredServer configured) {
-        return Stream.of(Optional.ofNullable(configured.data()), Optional.ofNullable(configured.log()))
-                .flatMap(Optional::stream)
-                .distinct()
-                .toList();
+        return named.or(() ->
+                byOpenFiles(configured).or(() -> byCommandLine(configured)).filter(ProcessHandle::isAlive));
     }
 
     /// Tries the lock and releases it at once, but a server that starts at this moment would fail.
     private static boolean isLocked(Path lock) {
-        if (!Files.exists(lock)) {
-            return false;
-        }
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);
                 FileLock taken = channel.tryLock()) {
             return taken == null;
         } catch (OverlappingFileLockException ignored) {
             return true;
         } catch (IOException ignored) {
-            // A user who cannot write the lock file cannot repair anything either.
+            // It is missing, or this user cannot write it, and so cannot repair anything either.
             return false;
         }
     }
@@ -71,9 +57,6 @@ public final class ServerProcessFinder {
     /// Another program may have this pid by now: check its command if the system shows it.
     private static Optional<ProcessHandle> ofPidFile(Path file) {
         try {
-            if (!Files.isReadable(file)) {
-                return Optional.empty();
-            }
             long pid = Long.parseLong(
                     Files.readString(file, StandardCharsets.ISO_8859_1).strip());
             return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(ServerProcessFinder::isServer);
@@ -95,38 +78,27 @@ public final class ServerProcessFinder {
     static List<String> arguments(ProcessHandle process) {
         Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
         try {
-            if (Files.isReadable(file)) {
-                return Stream.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\0", -1))
-                        .filter(argument -> !argument.isEmpty())
-                        .toList();
-            }
+            return Stream.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\0", -1))
+                    .filter(argument -> !argument.isEmpty())
+                    .toList();
         } catch (IOException ignored) {
-            // The process has ended.
+            // The process has ended, or this system has no /proc.
+            return process.info().arguments().map(List::of).orElse(List.of());
         }
-        return process.info().arguments().map(List::of).orElse(List.of());
     }
 
-    private static Optional<Long> byOpenFiles(ConfiguredServer configured) {
-        List<Path> folders = directories(configured).stream()
-                .map(directory -> directory
-                        .resolve(ConfiguredServer.VERSION_DIRECTORY)
-                        .toAbsolutePath()
-                        .normalize())
+    private static Optional<ProcessHandle> byOpenFiles(ConfiguredServer configured) {
+        List<Path> folders = configured.folders().stream()
+                .map(folder -> folder.toAbsolutePath().normalize())
                 .toList();
         long self = ProcessHandle.current().pid();
         return ProcessHandle.allProcesses()
-                .map(ProcessHandle::pid)
-                .filter(pid -> pid != self)
-                .filter(pid -> hasOpen(pid, folders))
+                .filter(process -> process.pid() != self && hasOpen(process.pid(), folders))
                 .findFirst();
     }
 
     private static boolean hasOpen(long pid, List<Path> folders) {
-        Path descriptors = Path.of("/proc", Long.toString(pid), "fd");
-        if (!Files.isReadable(descriptors)) {
-            return false;
-        }
-        try (Stream<Path> links = Files.list(descriptors)) {
+        try (Stream<Path> links = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
             return links.anyMatch(link -> {
                 try {
                     Path target = Files.readSymbolicLink(link);
@@ -140,7 +112,7 @@ public final class ServerProcessFinder {
         }
     }
 
-    private static Optional<Long> byCommandLine(ConfiguredServer configured) {
+    private static Optional<ProcessHandle> byCommandLine(ConfiguredServer configured) {
         if (configured.file() == null) {
             return Optional.empty();
         }
@@ -151,7 +123,6 @@ public final class ServerProcessFinder {
                     return arguments.stream().anyMatch(ServerProcessFinder::namesMainClass)
                             && file.equals(lastArgument(process.pid(), arguments));
                 })
-                .map(ProcessHandle::pid)
                 .findFirst();
     }
 

@@ -7,20 +7,13 @@ import java.util.stream.IntStream;
 
 /// Explains an election while servers are started one by one: of five, 1 and 2 find no majority, 3 leads, 4 and 5
 /// follow. It explains the observed states and assumes none.
-final class ElectionTutorial {
+///
+/// @param fresh whether the servers have no data yet
+record ElectionTutorial(int total, boolean fresh) {
     /// Long enough for the user to see the state, and for a majority to form.
     private static final long PAUSE_MILLIS = 3_000;
 
     private static final long TIMEOUT_MILLIS = 20_000;
-
-    private final int total;
-    private final boolean fresh;
-
-    /// @param fresh whether the servers have no data yet
-    ElectionTutorial(int total, boolean fresh) {
-        this.total = total;
-        this.fresh = fresh;
-    }
 
     private int majority() {
         return total / 2 + 1;

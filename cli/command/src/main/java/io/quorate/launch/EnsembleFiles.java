@@ -1,8 +1,8 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.LocalFiles;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class EnsembleFiles {
 
     /// The ensemble to run: the one in the directory, or a new one. `servers` and `port` are the user's options.
     /// Writes nothing.
-    LocalEnsemble choose(Optional<Integer> servers, Optional<Integer> port) throws CommandException {
+    LocalEnsemble choose(Optional<Integer> servers, Optional<Integer> port) {
         Optional<LocalEnsemble> existing = existing();
         if (existing.isEmpty()) {
             return LocalEnsemble.plan(
@@ -59,7 +59,7 @@ final class EnsembleFiles {
         return port.isPresent() ? LocalEnsemble.plan(directory, count, port.get()) : existing.get();
     }
 
-    private Optional<LocalEnsemble> existing() throws CommandException {
+    private Optional<LocalEnsemble> existing() {
         var servers = new ArrayList<LocalServer>();
         for (int id = 1; Files.exists(serverDirectory(id).resolve("zoo.cfg")); id++) {
             servers.add(read(id));
@@ -71,11 +71,11 @@ final class EnsembleFiles {
         return directory.resolve("server-" + id);
     }
 
-    private LocalServer read(int id) throws CommandException {
+    private LocalServer read(int id) {
         Path config = serverDirectory(id).resolve("zoo.cfg");
-        var settings = new Properties();
-        try (Reader reader = Files.newBufferedReader(config, StandardCharsets.ISO_8859_1)) {
-            settings.load(reader);
+        Properties settings;
+        try {
+            settings = LocalFiles.readProperties(config, StandardCharsets.ISO_8859_1);
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandException("Cannot read " + config + ": " + e.getMessage() + ".");
         }
@@ -98,7 +98,7 @@ final class EnsembleFiles {
                 adminPort(config, settings));
     }
 
-    private static int adminPort(Path config, Properties settings) throws CommandException {
+    private static int adminPort(Path config, Properties settings) {
         String port =
                 settings.getProperty("admin.serverPort", DEFAULT_ADMIN_PORT).strip();
         boolean enabled =
@@ -106,7 +106,7 @@ final class EnsembleFiles {
         return enabled && !port.equals("0") ? port(config, "admin.serverPort", port) : 0;
     }
 
-    private static int port(Path config, String key, String text) throws CommandException {
+    private static int port(Path config, String key, String text) {
         try {
             int port = Integer.parseInt(text.strip());
             if (port > 0 && port <= 65535) {
@@ -119,7 +119,7 @@ final class EnsembleFiles {
     }
 
     /// Checks that all files can be written. Writes nothing.
-    void checkWritable(LocalEnsemble ensemble) throws CommandException {
+    void checkWritable(LocalEnsemble ensemble) {
         checkWritable(directory);
         for (LocalServer server : ensemble.servers()) {
             checkWritable(server.directory());
@@ -129,25 +129,12 @@ final class EnsembleFiles {
 
     /// False if this user cannot write the directory, or the nearest existing parent if it does not exist.
     static boolean isWritable(Path wanted) {
-        Path path = existing(wanted.toAbsolutePath());
+        Path path = LocalFiles.nearestExisting(wanted);
         return !Files.isDirectory(path) || Files.isWritable(path);
     }
 
-    /// The path itself, or the nearest parent that exists.
-    private static Path existing(Path wanted) {
-        Path path = wanted;
-        while (!Files.exists(path)) {
-            Path parent = path.getParent();
-            if (parent == null) {
-                break;
-            }
-            path = parent;
-        }
-        return path;
-    }
-
-    private static void checkWritable(Path wanted) throws CommandException {
-        Path path = existing(wanted);
+    private static void checkWritable(Path wanted) {
+        Path path = LocalFiles.nearestExisting(wanted);
         if (!Files.isDirectory(path)) {
             throw new CommandException(path + " is a file, and a directory is needed there: choose another --data.");
         }
@@ -158,7 +145,7 @@ final class EnsembleFiles {
     }
 
     /// Writes missing files, and updates those that differ from `ensemble`.
-    void write(LocalEnsemble ensemble) throws CommandException {
+    void write(LocalEnsemble ensemble) {
         try {
             for (LocalServer server : ensemble.servers()) {
                 Files.createDirectories(server.data());

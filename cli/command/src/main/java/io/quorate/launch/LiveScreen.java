@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.command.Sentences;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,17 +34,7 @@ final class LiveScreen implements Screen {
 
     /// Breaks lines between words. Indented lines are commands to copy and stay whole.
     static List<String> wrapped(String line, int width) {
-        if (line.length() <= width || line.startsWith(" ")) {
-            return List.of(line);
-        }
-        int blank = line.lastIndexOf(' ', width);
-        if (blank <= 0) {
-            return List.of(line);
-        }
-        var lines = new ArrayList<String>();
-        lines.add(line.substring(0, blank));
-        lines.addAll(wrapped(line.substring(blank + 1), width));
-        return lines;
+        return line.length() <= width || line.startsWith(" ") ? List.of(line) : Sentences.wrap("", line, width);
     }
 
     @Override

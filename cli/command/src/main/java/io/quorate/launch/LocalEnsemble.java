@@ -24,7 +24,7 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
     }
 
     /// Servers 1 to `count` on consecutive ports from `port` on.
-    static LocalEnsemble plan(Path directory, int count, int port) throws CommandException {
+    static LocalEnsemble plan(Path directory, int count, int port) {
         if (count < 1 || count > MAX_SERVERS) {
             throw new CommandException(
                     "--servers is " + count + "; it can be 1 to " + MAX_SERVERS + ", each being a process of its own.");

@@ -2,7 +2,6 @@ package io.quorate.launch;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
-import io.quorate.command.CommandException;
 import io.quorate.ensemble.AdminClient;
 import io.quorate.ensemble.AdminPort;
 import io.quorate.ensemble.ServerSessions;
@@ -86,16 +85,12 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
 
     /// The reply to `mntr`; none if the request times out.
     RunningServer askMetrics(int timeoutMillis) {
-        var address = new ServerAddress(HOST, clientPort);
-        try {
-            return new RunningServer(address, Map.of("mntr", Probe.PLAIN.ask(address, "mntr", timeoutMillis)), "");
-        } catch (IOException e) {
-            return new RunningServer(address, Map.of(), "no answer");
-        }
+        return new RunningServer(new ServerAddress(HOST, clientPort), Map.of(), "")
+                .askAlso("mntr", Probe.PLAIN, timeoutMillis);
     }
 
     /// Asks this server's admin port, and blocks until `successor` leads.
-    void changeLeader(int successor) throws CommandException {
+    void changeLeader(int successor) {
         // The servers have the JVM options of this process.
         ServerConfig config =
                 LocalConfigs.read(config(), ManagementFactory.getRuntimeMXBean().getInputArguments());

@@ -35,14 +35,4 @@ final class PlainScreen implements Screen {
         nextSteps.stream().filter(line -> !steps.contains(line)).forEach(this::print);
         steps = List.copyOf(nextSteps);
     }
-
-    @Override
-    public void lineTyped() {
-        // This output does not move the cursor.
-    }
-
-    @Override
-    public void end() {
-        // This output has no table to remove.
-    }
 }

@@ -6,9 +6,7 @@ import io.quorate.command.Sentences;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -26,7 +24,7 @@ final class PortCheck {
 
     private PortCheck() {}
 
-    static void check(LocalEnsemble ensemble) throws CommandException {
+    static void check(LocalEnsemble ensemble) {
         var taken = new ArrayList<Integer>();
         boolean client = false;
         for (LocalServer server : ensemble.servers()) {
@@ -85,21 +83,15 @@ final class PortCheck {
     }
 
     private static boolean isFree(int port) {
-        InetSocketAddress address = LocalServer.at(port);
         try (ServerSocket socket = new ServerSocket()) {
             // As servers do; otherwise a port would seem in use for a minute after its last connection.
             socket.setReuseAddress(true);
-            socket.bind(address);
+            socket.bind(LocalServer.at(port));
         } catch (IOException e) {
             return false;
         }
         // macOS allows this even if another process listens on all addresses, so try to connect as well.
-        try (Socket socket = new Socket()) {
-            socket.connect(address, TIMEOUT_MILLIS);
-            return false;
-        } catch (IOException e) {
-            return true;
-        }
+        return Probe.whyClosed(LocalServer.HOST, port, TIMEOUT_MILLIS).isPresent();
     }
 
     /// Whether the system says that this user may not listen there, in place of "in use".

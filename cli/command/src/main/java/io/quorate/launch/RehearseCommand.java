@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rehearse",
         hidden = true,
-        mixinStandardHelpOptions = true,
         description = "Runs an ensemble briefly, so that the JVM can store loaded classes for later starts.")
 public final class RehearseCommand implements Callable<Integer> {
     private static final int SERVERS = 3;
@@ -54,7 +53,7 @@ public final class RehearseCommand implements Callable<Integer> {
     private List<String> shell = List.of();
 
     @Override
-    public Integer call() throws CommandException, InvalidConfigException, IOException, InterruptedException {
+    public Integer call() throws InvalidConfigException, IOException, InterruptedException {
         LocalEnsemble ensemble = ensemble();
         new EnsembleFiles(directory).write(ensemble);
         var servers = new ArrayList<Server>();
@@ -85,7 +84,7 @@ public final class RehearseCommand implements Callable<Integer> {
         return Server.start(config, code -> Runtime.getRuntime().halt(code));
     }
 
-    private LocalEnsemble ensemble() throws CommandException {
+    private LocalEnsemble ensemble() {
         for (int attempt = 1; ; attempt++) {
             int port = RandomGenerator.getDefault().nextInt(FIRST_PORT, LAST_PORT);
             LocalEnsemble ensemble = LocalEnsemble.plan(directory, SERVERS, port);
@@ -100,7 +99,7 @@ public final class RehearseCommand implements Callable<Integer> {
         }
     }
 
-    private static void awaitServing(Server server) throws CommandException, InterruptedException {
+    private static void awaitServing(Server server) throws InterruptedException {
         for (int i = 0; !server.status().serving(); i++) {
             if (i == 100 * TIMEOUT_SECONDS) {
                 throw new CommandException("No leader was found within " + TIMEOUT_SECONDS + " s.");

@@ -13,8 +13,8 @@ sealed interface Screen permits LiveScreen, PlainScreen {
     void showServers(List<ServerTable.Row> rows, List<String> nextSteps);
 
     /// The user has pressed Enter, which moved the cursor.
-    void lineTyped();
+    default void lineTyped() {}
 
-    /// Removes the table.
-    void end();
+    /// Removes the table, if there is one.
+    default void end() {}
 }

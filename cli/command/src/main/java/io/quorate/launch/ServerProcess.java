@@ -52,7 +52,7 @@ final class ServerProcess {
         return process != null && process.isAlive();
     }
 
-    void start() throws CommandException {
+    void start() {
         try {
             // Keep the log of the previous run.
             if (Files.exists(server.log())) {
@@ -83,11 +83,8 @@ final class ServerProcess {
                 command.add(option);
             }
         }
-        command.add("-XX:+ExitOnOutOfMemoryError");
-        command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
-        command.add(MAIN);
-        command.add(server.config().toString());
+        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(MAIN, server.config().toString()));
         return command;
     }
 
@@ -132,9 +129,6 @@ final class ServerProcess {
     /// A process of an earlier `up` that was killed before it could stop its servers.
     static Optional<ProcessHandle> findLeftOver(LocalServer server) {
         try {
-            if (!Files.exists(server.pid())) {
-                return Optional.empty();
-            }
             long pid = Long.parseLong(Files.readString(server.pid()).strip());
             // Another program may have this pid by now: check its command if the system shows it.
             return ProcessHandle.of(pid)

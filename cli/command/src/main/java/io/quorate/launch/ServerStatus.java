@@ -1,6 +1,5 @@
 package io.quorate.launch;
 
-import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -67,12 +66,11 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
         if (!server.allows("srvr")) {
             return of(State.UNKNOWN, "srvr is not in its 4lw.commands.whitelist");
         }
-        String reply = server.answers().getOrDefault("srvr", "");
-        if (FourLetterWord.isNotServing(reply)) {
+        if (server.isLooking()) {
             return of(State.LOOKING, "");
         }
         if (!server.isServing()) {
-            String first = reply.lines().findFirst().orElse("");
+            String first = server.reply("srvr").lines().findFirst().orElse("");
             return of(State.UNKNOWN, first.isEmpty() ? "closed the connection without an answer" : first);
         }
         OptionalLong open = server.connections();

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The status of servers as a text table that fits a width.
-final class ServerTable {
+record ServerTable(int width, boolean colours) {
     /// Columns that are omitted on a narrow terminal, in this order.
     private static final List<Integer> OPTIONAL_COLUMNS = List.of(6, 5, 3, 4);
 
@@ -16,14 +16,6 @@ final class ServerTable {
     private static final int STATE_COLUMN = 2;
     private static final int EPOCH_COLUMN = 3;
     private static final String GAP = "  ";
-
-    private final int width;
-    private final boolean colours;
-
-    ServerTable(int width, boolean colours) {
-        this.width = width;
-        this.colours = colours;
-    }
 
     /// One line of the table.
     ///

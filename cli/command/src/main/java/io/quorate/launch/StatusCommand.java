@@ -4,46 +4,38 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
+import io.quorate.command.Subcommand;
 import io.quorate.ensemble.ServerName;
 import io.quorate.ensemble.ServerSessions;
 import io.quorate.ensemble.StopCheck;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// Shows any running ensemble, Quorate's or Apache's, by sending each server `srvr`.
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows the servers of a running ensemble.",
             "Exit code 0: one of them is the leader or standalone; with --all, also each of them serves clients and"
                     + " none is behind; with --can-stop, that server can stop. 1: not so, or unknown. 2: invalid"
                     + " arguments."
         })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends Subcommand {
     private static final int WIDTH = 200;
 
     /// Under load, servers are always a few txns apart. One that has not caught up by then is behind.
     private static final int CATCH_UP_ROUNDS = 10;
 
     private static final long ROUND_MILLIS = 300;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Mixin
     private ServerOption servers = new ServerOption();
@@ -71,32 +63,24 @@ public final class StatusCommand implements Callable<Integer> {
     private @Nullable Integer waitSeconds;
 
     @Override
-    public Integer call() {
-        try {
-            if (stopping != null) {
-                return canStop(ServerName.parse(stopping));
-            }
-            if (waitSeconds != null) {
-                throw new CommandException("--wait needs --can-stop SERVER.");
-            }
-            List<ServerAddress> addresses = servers.addresses();
-            Probe probe = client.read().probe();
-            List<RunningServer> replies = RunningServer.askBriefly(addresses, probe);
-            print(replies);
-            RunningServer.refusals(replies).forEach(spec.commandLine().getErr()::println);
-            boolean decided = replies.stream()
-                    .anyMatch(server -> ServerStatus.of(server).state().ordersWrites());
-            return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 2;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 1;
+    protected int run() throws InterruptedException {
+        blameArguments(true);
+        if (stopping != null) {
+            return canStop(ServerName.parse(stopping));
         }
+        if (waitSeconds != null) {
+            throw new CommandException("--wait needs --can-stop SERVER.");
+        }
+        List<ServerAddress> addresses = servers.addresses();
+        Probe probe = client.read().probe();
+        List<RunningServer> replies = RunningServer.askBriefly(addresses, probe);
+        print(replies);
+        RunningServer.refusals(replies).forEach(this::warn);
+        boolean decided = replies.stream().anyMatch(RunningServer::ordersWrites);
+        return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
     }
 
-    private int canStop(ServerName name) throws CommandException, InterruptedException {
+    private int canStop(ServerName name) throws InterruptedException {
         int seconds = waitSeconds == null ? 0 : waitSeconds;
         if (all) {
             throw new CommandException("Use either --all or --can-stop.");
@@ -109,43 +93,35 @@ public final class StatusCommand implements Callable<Integer> {
                 name,
                 new ServerSessions(client.read(), null),
                 Duration.ofSeconds(seconds),
-                first -> spec.commandLine().getErr().println(first.sentence() + " Waiting up to " + seconds + " s."));
-        spec.commandLine().getOut().println(json ? StatusJson.line(check) : check.sentence());
+                first -> warn(first.sentence() + " Waiting up to " + seconds + " s."));
+        say(json ? StatusJson.line(check) : check.sentence());
         return check.answer() == StopVerdict.Answer.YES ? 0 : 1;
     }
 
     private void print(List<RunningServer> replies) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            long highest = highestZxid(replies);
-            replies.forEach(server -> out.println(StatusJson.line(server, highest)));
+            long highest = RunningServer.highestZxid(replies).value();
+            replies.forEach(server -> say(StatusJson.line(server, highest)));
         } else {
             List<ServerTable.Row> rows = replies.stream()
                     .map(server -> new ServerTable.Row("", server.name(), ServerStatus.of(server)))
                     .toList();
-            new ServerTable(WIDTH, false).lines(rows).forEach(out::println);
+            new ServerTable(WIDTH, false).lines(rows).forEach(this::say);
         }
-        out.flush();
-    }
-
-    private static long highestZxid(List<RunningServer> replies) {
-        return replies.stream()
-                .mapToLong(server -> ServerStatus.of(server).zxid().orElse(0))
-                .max()
-                .orElse(0);
     }
 
     /// Whether all servers serve, and soon reach the highest zxid of the first sample.
     private boolean areSynchronized(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
             throws InterruptedException {
-        long wanted = highestZxid(first);
+        long wanted = RunningServer.highestZxid(first).value();
         List<RunningServer> replies = first;
         for (int round = 1; ; round++) {
             String missing =
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
             String behind = names(replies, status -> status.zxid().orElse(0) < wanted);
             if (!missing.isEmpty()) {
-                return reportError("Not serving: " + missing);
+                warn("Not serving: " + missing);
+                return false;
             }
             if (replies.stream().anyMatch(RunningServer::refuses)) {
                 return false;
@@ -154,7 +130,8 @@ public final class StatusCommand implements Callable<Integer> {
                 return true;
             }
             if (round == CATCH_UP_ROUNDS) {
-                return reportError("Behind: " + behind);
+                warn("Behind: " + behind);
+                return false;
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
             replies = RunningServer.askBriefly(addresses, probe);
@@ -162,14 +139,6 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static String names(List<RunningServer> replies, Predicate<ServerStatus> condition) {
-        return replies.stream()
-                .filter(server -> condition.test(ServerStatus.of(server)))
-                .map(RunningServer::name)
-                .collect(Collectors.joining(", "));
-    }
-
-    private boolean reportError(String sentence) {
-        spec.commandLine().getErr().println(sentence);
-        return false;
+        return RunningServer.names(replies, server -> condition.test(ServerStatus.of(server)));
     }
 }

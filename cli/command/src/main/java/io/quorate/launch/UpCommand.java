@@ -1,39 +1,32 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// Starts an ensemble on this machine and shows its state, until Ctrl-C.
 @Command(
         name = "up",
-        mixinStandardHelpOptions = true,
         description = {
             "Starts an ensemble on this machine, with a process for each server, and shows its state.",
             "Configurations and data are kept for the next start. Ctrl-C stops all servers."
         })
-public final class UpCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class UpCommand extends Subcommand {
     @Option(
             names = "--servers",
             paramLabel = "N",
@@ -64,12 +57,12 @@ public final class UpCommand implements Callable<Integer> {
     private boolean oneByOne;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected int run() throws InterruptedException {
+        Path directory = directory();
         try {
-            return up();
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 1;
+            return up(new EnsembleFiles(directory));
+        } catch (IOException e) {
+            throw new CommandException("Cannot use " + directory + ": " + e + ".");
         }
     }
 
@@ -82,10 +75,8 @@ public final class UpCommand implements Callable<Integer> {
             return beside;
         }
         Path own = ownDirectory();
-        spec.commandLine()
-                .getErr()
-                .println(beside + " cannot be written by this user, so the ensemble is in " + own
-                        + "; --data chooses another place.");
+        warn(beside + " cannot be written by this user, so the ensemble is in " + own
+                + "; --data chooses another place.");
         return own;
     }
 
@@ -97,35 +88,26 @@ public final class UpCommand implements Callable<Integer> {
         return parent.resolve("quorate");
     }
 
-    private int up() throws CommandException, InterruptedException {
-        Path directory = directory();
-        try {
-            return up(new EnsembleFiles(directory));
-        } catch (IOException e) {
-            throw new CommandException("Cannot use " + directory + ": " + e + ".");
-        }
-    }
-
-    private int up(EnsembleFiles files) throws CommandException, IOException, InterruptedException {
+    private int up(EnsembleFiles files) throws IOException, InterruptedException {
         LocalEnsemble ensemble = files.choose(Optional.ofNullable(servers), Optional.ofNullable(port));
         files.checkWritable(ensemble);
-        checkNotUp(files, ensemble);
+        // Nothing is created before all checks have passed.
+        if (Files.exists(ensemble.directory().resolve("up.lock"))) {
+            lock(files, ensemble).close();
+        }
         checkNoneLeftOver(ensemble);
         PortCheck.check(ensemble);
         ensemble = PortCheck.withFreeAdminPorts(ensemble);
         Files.createDirectories(ensemble.directory());
-        try (FileChannel channel = lockFile(ensemble, StandardOpenOption.CREATE);
-                FileLock lock = channel.tryLock()) {
-            if (lock == null) {
-                throw alreadyUp(files);
-            }
+        FileChannel lock = lock(files, ensemble);
+        try (lock) {
             files.write(ensemble);
-            return new UpRun(ensemble, screen(), UpOptions.of(oneByOne)).run();
+            return new UpRun(ensemble, screen(), oneByOne).run();
         }
     }
 
     /// An `up` that was killed could not stop its servers.
-    private static void checkNoneLeftOver(LocalEnsemble ensemble) throws CommandException {
+    private static void checkNoneLeftOver(LocalEnsemble ensemble) {
         String pids = ensemble.servers().stream()
                 .flatMap(server -> ServerProcess.findLeftOver(server).stream())
                 .map(process -> Long.toString(process.pid()))
@@ -136,23 +118,17 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private static void checkNotUp(EnsembleFiles files, LocalEnsemble ensemble) throws CommandException, IOException {
-        if (!Files.exists(ensemble.directory().resolve("up.lock"))) {
-            return;
+    private static FileChannel lock(EnsembleFiles files, LocalEnsemble ensemble) throws IOException {
+        Path file = ensemble.directory().resolve("up.lock");
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+        if (channel.tryLock() == null) {
+            channel.close();
+            throw alreadyUp(files);
         }
-        try (FileChannel channel = lockFile(ensemble, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock()) {
-            if (lock == null) {
-                throw alreadyUp(files);
-            }
-        }
+        return channel;
     }
 
-    private static FileChannel lockFile(LocalEnsemble ensemble, StandardOpenOption option) throws IOException {
-        return FileChannel.open(ensemble.directory().resolve("up.lock"), StandardOpenOption.WRITE, option);
-    }
-
-    private static CommandException alreadyUp(EnsembleFiles files) throws CommandException {
+    private static CommandException alreadyUp(EnsembleFiles files) {
         // The running ensemble uses the ports in its files, regardless of --port.
         LocalEnsemble running = files.choose(Optional.empty(), Optional.empty());
         OptionalInt free = PortCheck.propose(running);

@@ -4,6 +4,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.launch.ServerProcess.Lifecycle;
+import io.quorate.probe.Concurrently;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,10 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// A running ensemble: polls the servers and prints changes, until all have ended or the user quits.
@@ -30,7 +27,8 @@ final class UpRun {
 
     private final LocalEnsemble ensemble;
     private final Screen screen;
-    private final UpOptions options;
+    private final boolean oneByOne;
+    private final boolean hasKeyboard = Boolean.getBoolean("quorate.keyboard");
     private final ElectionTutorial tutorial;
     private final List<ServerProcess> processes;
     private final LeaderReporter leaderNews = new LeaderReporter();
@@ -47,10 +45,10 @@ final class UpRun {
     private long lastStartNanos;
     private boolean connectable;
 
-    UpRun(LocalEnsemble ensemble, Screen screen, UpOptions options) {
+    UpRun(LocalEnsemble ensemble, Screen screen, boolean oneByOne) {
         this.ensemble = ensemble;
         this.screen = screen;
-        this.options = options;
+        this.oneByOne = oneByOne;
         boolean fresh = ensemble.servers().stream()
                 .noneMatch(server -> Files.exists(server.data().resolve(ConfiguredServer.VERSION_DIRECTORY)));
         tutorial = new ElectionTutorial(ensemble.servers().size(), fresh);
@@ -62,19 +60,17 @@ final class UpRun {
 
     /// Returns 1 when all servers have ended, 0 when the user quits. The shutdown hook stops the remaining
     /// servers, as it does after a signal.
-    int run() throws CommandException, InterruptedException {
+    int run() throws InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll, "stop"));
         int count = processes.size();
         screen.print("Starting " + (count == 1 ? "one server" : count + " servers") + " in "
-                + shown(ensemble.directory()) + (options.oneByOne() ? ", one by one." : "."));
-        if (options.oneByOne()) {
+                + shown(ensemble.directory()) + (oneByOne ? ", one by one." : "."));
+        if (oneByOne) {
             startNext();
         } else {
-            for (ServerProcess process : processes) {
-                start(process);
-            }
+            processes.forEach(this::start);
         }
-        if (options.keyboard()) {
+        if (hasKeyboard) {
             Keyboard.listen(input, screen);
         }
         while (!stopping) {
@@ -95,7 +91,7 @@ final class UpRun {
         return 0;
     }
 
-    private void start(ServerProcess process) throws CommandException {
+    private void start(ServerProcess process) {
         synchronized (startLock) {
             if (!stopping) {
                 process.start();
@@ -105,7 +101,7 @@ final class UpRun {
         }
     }
 
-    private void startNext() throws CommandException {
+    private void startNext() {
         ServerProcess process = processes.get(startedOneByOne++);
         screen.print("");
         screen.print("Server " + process.server().id() + " starts.");
@@ -113,7 +109,7 @@ final class UpRun {
     }
 
     private boolean oneByOneGoesOn() {
-        return options.oneByOne() && startedOneByOne <= processes.size();
+        return oneByOne && startedOneByOne <= processes.size();
     }
 
     private boolean noneLeft() {
@@ -122,7 +118,7 @@ final class UpRun {
                 && processes.stream().noneMatch(process -> process.life() == Lifecycle.STOPPED);
     }
 
-    private void execute(Keyboard.Request request) throws CommandException, InterruptedException {
+    private void execute(Keyboard.Request request) throws InterruptedException {
         switch (request) {
             case Keyboard.Request.Start(int id) -> {
                 ServerProcess process = processes.get(id - 1);
@@ -184,7 +180,7 @@ final class UpRun {
         sampleClients.connect(idle);
     }
 
-    private void round() throws InterruptedException, CommandException {
+    private void round() throws InterruptedException {
         sampleClients.closeIfDue();
         List<ServerStatus> statuses = statuses();
         // In this order, the logs explain all that the replies show.
@@ -215,7 +211,7 @@ final class UpRun {
         screen.showServers(
                 rows,
                 explaining || connectable
-                        ? NextSteps.of(ensemble.servers(), statuses, options.keyboard() && connectable)
+                        ? NextSteps.of(ensemble.servers(), statuses, hasKeyboard && connectable)
                         : List.of());
     }
 
@@ -248,20 +244,8 @@ final class UpRun {
         }
     }
 
-    /// Asks all servers at once, so that one that hangs does not delay the others.
     private List<ServerStatus> statuses() throws InterruptedException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<ServerStatus>> replies = processes.stream()
-                    .map(process -> threads.submit(() -> status(process)))
-                    .toList();
-            var statuses = new ArrayList<ServerStatus>();
-            for (Future<ServerStatus> askStatus : replies) {
-                statuses.add(askStatus.get());
-            }
-            return statuses;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
+        return Concurrently.ask(processes, UpRun::status);
     }
 
     private static ServerStatus status(ServerProcess process) {
@@ -284,7 +268,7 @@ final class UpRun {
         };
     }
 
-    private void explainElection(List<ServerStatus> statuses) throws CommandException {
+    private void explainElection(List<ServerStatus> statuses) {
         List<ServerStatus> started = statuses.subList(0, startedOneByOne);
         if (!tutorial.settled(started, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastStartNanos))) {
             return;
@@ -302,7 +286,8 @@ final class UpRun {
         screen.print("Clients are served. Their connect string:");
         screen.print("    " + ensemble.connectString());
         screen.print("A shell, from another terminal:");
-        screen.print("    " + options.command() + " shell --server " + ensemble.connectString());
+        screen.print("    " + System.getProperty("quorate.command", "quorate") + " shell --server "
+                + ensemble.connectString());
     }
 
     /// Relative to the current directory if possible.

@@ -9,32 +9,26 @@ import io.quorate.client.RequestException;
 import io.quorate.client.ZnodePath;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
-import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
 import io.quorate.command.ServerOption;
+import io.quorate.command.Subcommand;
 import io.quorate.shell.format.FailureText;
-import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Credentials;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Runs a command on one machine at a time. Its own exit codes are those of `timeout` and `env`.
 @Command(
         name = "lock",
-        mixinStandardHelpOptions = true,
         customSynopsis = "quorate lock [OPTION...] PATH -- COMMAND...",
         description = {
             "Runs a command while holding a lock, so that it runs on one machine at a time.",
@@ -55,16 +49,12 @@ import picocli.CommandLine.Spec;
             "  quorate lock --no-wait --at-least 60 /locks/report -- /usr/local/bin/report   # cron",
             "  quorate lock /locks/scheduler -- /usr/bin/scheduler                           # with a standby"
         })
-public final class LockCommand implements Callable<Integer> {
-    static final int INVALID = 2;
+public final class LockCommand extends Subcommand {
     static final int BUSY = 124;
     static final int FAILED = 125;
     static final int NOT_STARTED = 126;
 
     private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Mixin
     private ServerOption servers = new ServerOption();
@@ -83,7 +73,6 @@ public final class LockCommand implements Callable<Integer> {
     @Option(
             names = "--at-least",
             paramLabel = "SECONDS",
-            defaultValue = "0",
             description =
                     "Keep the lock for this time even if the command ends earlier. Otherwise a machine whose clock"
                             + " is late runs a short cron job again.")
@@ -119,39 +108,29 @@ public final class LockCommand implements Callable<Integer> {
     private List<String> command = List.of();
 
     @Override
-    public Integer call() {
-        PrintWriter err = spec.commandLine().getErr();
-        ClientSettings settings;
-        try {
-            ClientConfiguration configuration = clientOption.read();
-            credentials = Objects.requireNonNullElse(configuration.credentials(credentials), "");
-            String wrong = wrong();
-            if (wrong != null) {
-                err.println(wrong);
-                return INVALID;
-            }
-            settings = configuration
-                    .sessions()
-                    .apply(ClientSettings.of(servers.connectString())
-                            .withSessionTimeout(Duration.ofSeconds(sessionSeconds)));
-        } catch (CommandException e) {
-            err.println(e.sentence());
-            return INVALID;
+    protected int run() {
+        blameArguments(true);
+        ClientConfiguration configuration = clientOption.read();
+        credentials = Objects.requireNonNullElse(configuration.credentials(credentials), "");
+        String wrong = wrong();
+        if (wrong != null) {
+            return fail(INVALID, wrong);
         }
+        ClientSettings settings = configuration
+                .sessions()
+                .apply(ClientSettings.of(servers.connectString())
+                        .withSessionTimeout(Duration.ofSeconds(sessionSeconds)));
         try {
-            return connectAndRun(settings, err);
+            return connectAndRun(settings);
         } catch (RequestException e) {
-            err.println(
-                    e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH)
-                            ? ClientConfiguration.AUTHENTICATION_ADVICE
-                            : FailureText.of(e));
-            return FAILED;
+            boolean needsLogin = e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH);
+            return fail(FAILED, needsLogin ? ClientConfiguration.AUTHENTICATION_ADVICE : FailureText.of(e));
         }
     }
 
     /// The first invalid argument, or null.
     private @Nullable String wrong() {
-        List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+        List<String> arguments = commandLine().getParseResult().originalArgs();
         if (arguments.size() - arguments.indexOf("--") - 1 != command.size()) {
             return "Write -- before the command: quorate lock " + path + " -- " + String.join(" ", command);
         }
@@ -166,28 +145,26 @@ public final class LockCommand implements Callable<Integer> {
                 Credentials.parse(credentials);
             }
             ZnodePath.check(path);
-        } catch (CommandFailedException e) {
-            return e.getMessage();
         } catch (IllegalArgumentException e) {
             return "'" + path + "' is not the path of a znode: " + e.getMessage() + ".";
         }
         return path.equals("/") ? "/ cannot be a lock; name a znode below it, such as /locks/report." : null;
     }
 
-    private int connectAndRun(ClientSettings settings, PrintWriter err) {
+    private int connectAndRun(ClientSettings settings) {
         Duration connectTimeout = noWait || waitSeconds != null ? Duration.ofSeconds(sessionSeconds) : NO_LIMIT;
         StopSignals signals = StopSignals.interrupt(Thread.currentThread());
         // Closing the coordinator releases the lock. Signals are closed first, so that none prevents it.
-        try (Coordinator coordinator = LockConnection.open(settings, credentials, connectTimeout, err);
+        try (Coordinator coordinator = LockConnection.open(settings, credentials, connectTimeout, err());
                 signals) {
-            return coordinator == null ? FAILED : runLocked(coordinator, signals, err);
+            return coordinator == null ? FAILED : runLocked(coordinator, signals);
         } catch (InterruptedException ignored) {
             return signals.exitCode();
         }
     }
 
-    private int runLocked(Coordinator coordinator, StopSignals signals, PrintWriter err) throws InterruptedException {
-        Optional<Lease> lease = acquire(coordinator.lock(path).visibleToKazoo(), err);
+    private int runLocked(Coordinator coordinator, StopSignals signals) throws InterruptedException {
+        Optional<Lease> lease = acquire(coordinator.lock(path).visibleToKazoo());
         if (lease.isEmpty()) {
             return BUSY;
         }
@@ -195,11 +172,10 @@ public final class LockCommand implements Callable<Integer> {
         signals.commandRuns(true);
         int exitCode;
         try {
-            exitCode = new LockedCommand(lease.get(), coordinator.sessionTimeout(), path, err)
+            exitCode = new LockedCommand(lease.get(), coordinator.sessionTimeout(), path, err())
                     .run(command, () -> signals.commandRuns(false));
         } catch (IOException e) {
-            err.println(e.getMessage());
-            return NOT_STARTED;
+            return fail(NOT_STARTED, String.valueOf(e.getMessage()));
         }
         if (exitCode != FAILED) {
             keep(TimeUnit.SECONDS.toNanos(atLeastSeconds) - (System.nanoTime() - begin));
@@ -208,14 +184,14 @@ public final class LockCommand implements Callable<Integer> {
     }
 
     /// @return empty if another has the lock for longer than this command may wait
-    private Optional<Lease> acquire(Lock lock, PrintWriter err) throws InterruptedException {
+    private Optional<Lease> acquire(Lock lock) throws InterruptedException {
         Duration limit = noWait ? Duration.ZERO : waitSeconds == null ? NO_LIMIT : Duration.ofSeconds(waitSeconds);
         long begin = System.nanoTime();
         while (true) {
             try {
                 Optional<String> holder = lock.holder();
                 if (holder.isPresent()) {
-                    reportOwner(holder.get(), err);
+                    reportOwner(holder.get());
                     return waitFor(lock, limit.minusNanos(System.nanoTime() - begin));
                 }
                 Optional<Lease> lease = lock.tryAcquire();
@@ -241,10 +217,9 @@ public final class LockCommand implements Callable<Integer> {
         }
     }
 
-    private void reportOwner(String owner, PrintWriter err) {
+    private void reportOwner(String owner) {
         if (!quiet) {
-            err.println((owner.isBlank() ? "Another client" : owner) + " has " + path + (noWait ? "." : "; waiting."));
-            err.flush();
+            warn((owner.isBlank() ? "Another client" : owner) + " has " + path + (noWait ? "." : "; waiting."));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.migrate;
 
-import io.quorate.installation.ServerRelease;
 import io.quorate.probe.RunningServer;
 
 /// Whether Apache's servers are replaced by Quorate's, or Quorate's by Apache's.
@@ -50,7 +49,6 @@ enum Direction {
 
     /// Whether this server is replaced already.
     boolean isDone(RunningServer server) {
-        boolean quorate = server.version().map(ServerRelease::isQuorate).orElse(false);
-        return server.version().isPresent() && quorate == (this == TO_QUORATE);
+        return server.version().isPresent() && server.isQuorate() == (this == TO_QUORATE);
     }
 }

@@ -7,8 +7,6 @@ import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +22,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
 
     /// Blocks until all have replied or timed out.
     static EnsembleStatus ask(MigrationPlan plan, Probe probe) throws InterruptedException {
-        return new EnsembleStatus(
-                plan.servers(),
-                RunningServer.ask(plan.servers().stream().map(Planned::address).toList(), probe));
+        return new EnsembleStatus(plan.servers(), RunningServer.ask(plan.addresses(), probe));
     }
 
     RunningServer of(Planned server) {
@@ -34,15 +30,11 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     }
 
     Optional<RunningServer> leader() {
-        return servers.stream().filter(EnsembleStatus::leads).findFirst();
+        return servers.stream().filter(RunningServer::ordersWrites).findFirst();
     }
 
     boolean isLeader(Planned server) {
-        return leads(of(server));
-    }
-
-    private static boolean leads(RunningServer server) {
-        return server.is("leader") || server.is("standalone");
+        return of(server).ordersWrites();
     }
 
     /// Why the ensemble is not healthy, apart from `away`; empty if all servers serve, one leads, and all its
@@ -56,7 +48,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
                                 : " does not answer (" + of(server).silence() + ")"));
             }
         }
-        long leaders = servers.stream().filter(EnsembleStatus::leads).count();
+        long leaders = servers.stream().filter(RunningServer::ordersWrites).count();
         if (leaders != 1) {
             return Optional.of(leaders == 0 ? "nobody leads" : leaders + " servers say that they lead");
         }
@@ -84,10 +76,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     EnsembleStatus withDigests() throws IOException {
         List<ConfiguredServer> configurations = new ArrayList<>();
         for (Planned one : planned) {
-            Path config = one.config();
-            if (config != null && Files.isReadable(config)) {
-                configurations.add(ConfiguredServer.read(config, null, null));
-            }
+            one.readConfig().ifPresent(configurations::add);
         }
         return new EnsembleStatus(planned, ApacheAdminServer.withDigests(servers, configurations));
     }

@@ -28,7 +28,7 @@ final class LocalPlan {
 
     /// @param apacheHome directory with Apache's `bin/zkServer.sh`; null if there is no way back
     /// @param tls whether the servers are asked with TLS
-    static MigrationPlan of(List<Path> configs, @Nullable Path apacheHome, boolean tls) throws CommandException {
+    static MigrationPlan of(List<Path> configs, @Nullable Path apacheHome, boolean tls) {
         List<Planned> servers = new ArrayList<>();
         Map<String, String> commands = new TreeMap<>();
         for (Path config : configs) {
@@ -48,7 +48,7 @@ final class LocalPlan {
         return new MigrationPlan(servers, commands);
     }
 
-    private static Planned planned(Path file, boolean tls) throws CommandException {
+    private static Planned planned(Path file, boolean tls) {
         try {
             ConfiguredServer configured = ConfiguredServer.read(file, null, null);
             Path data = configured.data();

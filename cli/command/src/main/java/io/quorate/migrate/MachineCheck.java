@@ -4,11 +4,10 @@ import io.quorate.doctor.checks.ClockCheck;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ServerRelease;
 import io.quorate.migrate.MigrationPlan.Planned;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
 /// Checks the machines of the servers: their clocks, whether they reach the ports of the other servers, and
 /// whether the new server can run there. The plan contains the commands for that; the report lists checks without
 /// a command.
-final class MachineCheck {
+record MachineCheck(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Findings findings) {
     private static final int CONNECT_MILLIS = 2_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -32,27 +31,13 @@ final class MachineCheck {
             + " && for port in PORTS; do"
             + " timeout 3 bash -c \"exec 3<>/dev/tcp/$port\" 2>/dev/null || echo \"misses $port\"; done; true";
 
-    private final MigrationPlan plan;
-    private final Direction direction;
-    private final EnsembleStatus ensemble;
-    private final Findings findings;
-
-    private MachineCheck(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Findings findings) {
-        this.plan = plan;
-        this.direction = direction;
-        this.ensemble = ensemble;
-        this.findings = findings;
-    }
-
-    static void examine(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Findings findings)
-            throws IOException, InterruptedException {
+    void examine() throws IOException, InterruptedException {
         if (plan.isLocal()) {
             // All servers are on this machine.
             return;
         }
-        MachineCheck machines = new MachineCheck(plan, direction, ensemble, findings);
-        machines.versions();
-        machines.clocksAndPorts();
+        versions();
+        clocksAndPorts();
     }
 
     // ---- what is installed
@@ -187,16 +172,13 @@ final class MachineCheck {
 
     /// Tries to connect from this machine, if the plan has no command for the others.
     private void reachFromHere() {
-        ports().forEach(port -> {
-            try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(port.host(), port.number()), CONNECT_MILLIS);
-            } catch (IOException failure) {
-                findings.warning(
-                        "server " + port.server(),
-                        "Its " + port.kind() + " port " + port.host() + ":" + port.number()
-                                + " cannot be reached from this machine (" + failure.getMessage() + ").",
-                        "What counts is that the other servers reach it; look at their firewalls.");
-            }
-        });
+        for (Port port : ports().toList()) {
+            Probe.whyClosed(port.host(), port.number(), CONNECT_MILLIS)
+                    .ifPresent(why -> findings.warning(
+                            "server " + port.server(),
+                            "Its " + port.kind() + " port " + port.host() + ":" + port.number()
+                                    + " cannot be reached from this machine (" + why + ").",
+                            "What counts is that the other servers reach it; look at their firewalls."));
+        }
     }
 }

@@ -10,8 +10,6 @@ import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.operation.MemoryLimit;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +28,7 @@ final class MemoryCheck {
             if (contents.isEmpty() || Direction.TO_QUORATE.isDone(running)) {
                 continue;
             }
-            Path file = server.config();
-            ConfiguredServer configured =
-                    file == null || !Files.isReadable(file) ? null : ConfiguredServer.read(file, null, null);
+            ConfiguredServer configured = server.readConfig().orElse(null);
             long limitBytes = configured == null ? -1 : configured.number("memoryLimitBytes", -1);
             if (limitBytes > 0 && !running.is("observer")) {
                 checkLimit(server, limitBytes, contents.get(), findings);

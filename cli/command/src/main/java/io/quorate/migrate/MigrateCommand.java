@@ -3,15 +3,14 @@ package io.quorate.migrate;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
-import io.quorate.command.Confirmation;
 import io.quorate.command.ServerList;
+import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.FindingsReport;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,19 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Replaces the servers of a running ensemble one by one.
 @Command(
         name = "migrate",
-        mixinStandardHelpOptions = true,
         description = {
             "Replaces the servers of a running Apache ZooKeeper ensemble by Quorate's, one by one, without downtime; with"
                     + " --back the other way round.",
@@ -40,11 +36,8 @@ import picocli.CommandLine.Spec;
             "Exit code 0: all servers are replaced (with --check: ready). 1: stopped at a problem. 2: invalid arguments."
                     + " 3: you answered no."
         })
-public final class MigrateCommand implements Callable<Integer> {
+public final class MigrateCommand extends Subcommand {
     private static final int REFUSED = 3;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             arity = "0..*",
@@ -126,7 +119,8 @@ public final class MigrateCommand implements Callable<Integer> {
     private @Nullable Integer heap;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected int run() throws InterruptedException {
+        blameArguments(true);
         try {
             if (heap != null && heap <= 0) {
                 throw new CommandException("--heap is " + heap + "; expected a number of megabytes, at least 1.");
@@ -138,22 +132,17 @@ public final class MigrateCommand implements Callable<Integer> {
                 PlanDraft.lines(plan).forEach(this::say);
                 return 0;
             }
-            Direction direction = back ? Direction.BACK : Direction.TO_QUORATE;
-            return migrate(plan, direction, configuration, probe);
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 2;
+            return migrate(plan, direction(), configuration, probe);
         } catch (MigrationAborted aborted) {
             say("");
             FindingsReport.wrapped("Stopped: " + aborted.sentences()).forEach(this::say);
             return 1;
         } catch (IOException failure) {
-            spec.commandLine().getErr().println("Stopped: cannot use a file: " + failure + ".");
-            return 1;
+            return fail(1, "Stopped: cannot use a file: " + failure + ".");
         }
     }
 
-    private MigrationPlan plan(Probe probe) throws CommandException, InterruptedException {
+    private MigrationPlan plan(Probe probe) throws InterruptedException {
         for (Path file : files) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandException(file + " is not a file.");
@@ -172,29 +161,29 @@ public final class MigrateCommand implements Callable<Integer> {
         return MigrationPlan.read(files.getFirst());
     }
 
-    private Map<String, Optional<String>> commands() {
-        Direction direction = back ? Direction.BACK : Direction.TO_QUORATE;
-        return Map.of(direction.stop(), Optional.ofNullable(stop), direction.start(), Optional.ofNullable(start));
+    private Direction direction() {
+        return back ? Direction.BACK : Direction.TO_QUORATE;
+    }
+
+    private Map<String, String> commands() {
+        Map<String, String> commands = new TreeMap<>();
+        Optional.ofNullable(stop).ifPresent(command -> commands.put(direction().stop(), command));
+        Optional.ofNullable(start).ifPresent(command -> commands.put(direction().start(), command));
+        return commands;
     }
 
     private int migrate(MigrationPlan plan, Direction direction, ClientConfiguration configuration, Probe probe)
             throws MigrationAborted, IOException, InterruptedException {
         MigrationState progress = new MigrationState(stateFile(), direction);
-        Migration migration = new Migration(
-                plan,
-                configuration,
-                probe,
-                direction,
-                progress,
-                new Migration.Timing(Duration.ofSeconds(timeout), Duration.ofSeconds(settle)),
-                this::say);
+        var pace = new Migration.Timing(Duration.ofSeconds(timeout), Duration.ofSeconds(settle));
+        var migration = new Migration(plan, configuration, probe, direction, progress, pace, this::say);
         EnsembleStatus ensemble = EnsembleStatus.ask(plan, probe);
         List<Planned> remaining = migration.remaining(ensemble);
         say(plan.servers().size() + " servers, " + remaining.size() + " of them to be replaced by " + direction.toName()
                 + ensemble.leader()
                         .map(leader -> "; " + leader.name() + " leads")
                         .orElse("") + ".");
-        if (!isReady(plan, direction, ensemble, migration.interrupted(ensemble), configuration)) {
+        if (!isReady(migration, ensemble)) {
             say("Not ready: correct the errors first. Nothing was changed.");
             return 1;
         }
@@ -212,7 +201,7 @@ public final class MigrateCommand implements Callable<Integer> {
             remaining.forEach(server -> migration.show(ensemble, server));
             return 0;
         }
-        if (!migration.execute(this::isConfirmed)) {
+        if (!migration.execute(() -> yes || confirms())) {
             say("Nothing more was done. Run the same command to continue"
                     + (back ? "." : "; with --back it goes back."));
             return REFUSED;
@@ -223,13 +212,8 @@ public final class MigrateCommand implements Callable<Integer> {
     }
 
     /// If this command has stopped a server, only the others are checked.
-    private boolean isReady(
-            MigrationPlan plan,
-            Direction direction,
-            EnsembleStatus ensemble,
-            Optional<Planned> interrupted,
-            ClientConfiguration configuration)
-            throws IOException, InterruptedException {
+    private boolean isReady(Migration migration, EnsembleStatus ensemble) throws IOException, InterruptedException {
+        Optional<Planned> interrupted = migration.interrupted(ensemble);
         boolean refused = ensemble.servers().stream().anyMatch(RunningServer::refuses);
         if (!refused
                 && interrupted.isPresent()
@@ -240,7 +224,8 @@ public final class MigrateCommand implements Callable<Integer> {
             return complaint.isEmpty();
         }
         OptionalLong heapBytes = heap == null ? OptionalLong.empty() : OptionalLong.of((long) heap << 20);
-        Findings findings = PreflightCheck.examine(plan, direction, ensemble, configuration, heapBytes);
+        Findings findings = new Findings();
+        new PreflightCheck(migration.plan(), direction(), ensemble, findings).examine(migration.client(), heapBytes);
         say("");
         FindingsReport.lines(findings).forEach(this::say);
         say("");
@@ -254,15 +239,5 @@ public final class MigrateCommand implements Callable<Integer> {
         return servers != null || local || files.isEmpty()
                 ? Path.of("quorate-migrate.state")
                 : files.getFirst().resolveSibling(files.getFirst().getFileName() + ".state");
-    }
-
-    private boolean isConfirmed() {
-        return yes || Confirmation.ask(spec.commandLine().getOut());
-    }
-
-    private void say(String line) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(line);
-        out.flush();
     }
 }

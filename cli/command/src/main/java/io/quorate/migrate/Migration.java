@@ -22,40 +22,20 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Replaces the servers one by one, the leader last.
-final class Migration {
+record Migration(
+        MigrationPlan plan,
+        ClientConfiguration client,
+        Probe probe,
+        Direction direction,
+        MigrationState progress,
+        Timing pace,
+        Consumer<String> say) {
     private static final Duration PAUSE = Duration.ofMillis(300);
     private static final Duration BRIEF = Duration.ofSeconds(10);
 
     /// @param timeout of each step
     /// @param settling how long the ensemble must stay healthy before the next server is stopped
     record Timing(Duration timeout, Duration settling) {}
-
-    private final MigrationPlan plan;
-    private final ClientConfiguration client;
-    private final Probe probe;
-    private final Direction direction;
-    private final MigrationState progress;
-    private final Timing pace;
-    private final Consumer<String> say;
-    private final OperatorCommands commands;
-
-    Migration(
-            MigrationPlan plan,
-            ClientConfiguration client,
-            Probe probe,
-            Direction direction,
-            MigrationState progress,
-            Timing pace,
-            Consumer<String> say) {
-        this.plan = plan;
-        this.client = client;
-        this.probe = probe;
-        this.direction = direction;
-        this.progress = progress;
-        this.pace = pace;
-        this.say = say;
-        this.commands = new OperatorCommands(say);
-    }
 
     /// The server that was being replaced when an earlier run ended.
     Optional<Planned> interrupted(EnsembleStatus ensemble) {
@@ -85,6 +65,10 @@ final class Migration {
             say.accept("  stop:  " + command(server, direction.stop()));
         }
         say.accept("  start: " + command(server, direction.start()));
+    }
+
+    private void run(Planned server, String action) throws MigrationAborted, IOException, InterruptedException {
+        new OperatorCommands(say).run(server, command(server, action));
     }
 
     private String command(Planned server, String action) {
@@ -144,7 +128,7 @@ final class Migration {
         StopCheck check;
         try {
             check = StopCheck.await(
-                    plan.servers().stream().map(Planned::address).toList(),
+                    plan.addresses(),
                     new ServerName.ByAddress(server.address(), true),
                     new ServerSessions(client, null),
                     pace.timeout(),
@@ -163,7 +147,7 @@ final class Migration {
     /// A server that an earlier run has started may be running without serving clients.
     private void stopIfRunning(Planned server) throws IOException, InterruptedException {
         try {
-            commands.run(server, command(server, direction.stop()));
+            run(server, direction.stop());
         } catch (MigrationAborted nothingRuns) {
             say.accept("  " + nothingRuns.sentences());
         }
@@ -184,7 +168,7 @@ final class Migration {
         long began = System.nanoTime();
         progress.note(server, Progress.STOPPING);
         try {
-            commands.run(server, command(server, direction.stop()));
+            run(server, direction.stop());
         } catch (MigrationAborted aborted) {
             throw new MigrationAborted(
                     aborted.sentences() + " " + server.name() + " may still be running: check it. To continue as"
@@ -216,7 +200,7 @@ final class Migration {
                 + how(server, direction.opposite().start()) + ". Its log says more.";
         try {
             if (!started) {
-                commands.run(server, command(server, direction.start()));
+                run(server, direction.start());
             }
         } catch (MigrationAborted aborted) {
             throw new MigrationAborted(aborted.sentences() + " " + back);

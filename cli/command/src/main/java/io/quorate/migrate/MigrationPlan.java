@@ -2,18 +2,18 @@ package io.quorate.migrate;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.command.LocalFiles;
 import io.quorate.command.ServerList;
+import io.quorate.installation.ConfiguredServer;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The servers of an ensemble, and the operator's commands to stop and start them.
@@ -46,24 +46,25 @@ record MigrationPlan(List<Planned> servers, Map<String, String> commands) {
         String name() {
             return "server " + id + " (" + address + ")";
         }
+
+        /// Empty if the plan names no configuration, or it cannot be read.
+        Optional<ConfiguredServer> readConfig() throws IOException {
+            return config != null && Files.isReadable(config)
+                    ? Optional.of(ConfiguredServer.read(config, null, null))
+                    : Optional.empty();
+        }
     }
 
     /// @param file a plan; paths in it are relative to its directory
-    static MigrationPlan read(Path file) throws CommandException {
-        Properties lines = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            lines.load(reader);
+    static MigrationPlan read(Path file) {
+        Map<String, String> lines = new TreeMap<>();
+        try {
+            LocalFiles.readProperties(file, StandardCharsets.UTF_8)
+                    .forEach((key, value) ->
+                            lines.put(key.toString(), value.toString().strip()));
         } catch (IOException | IllegalArgumentException failure) {
             throw new CommandException("The plan " + file + " cannot be read: " + failure.getMessage() + ".");
         }
-        return of(
-                file,
-                new TreeMap<>(lines.stringPropertyNames().stream()
-                        .collect(Collectors.toMap(
-                                name -> name, name -> lines.getProperty(name).strip()))));
-    }
-
-    private static MigrationPlan of(Path file, Map<String, String> lines) throws CommandException {
         Map<Long, Planned> servers = new TreeMap<>();
         Map<String, String> commands = new TreeMap<>();
         for (Map.Entry<String, String> line : lines.entrySet()) {
@@ -94,10 +95,7 @@ record MigrationPlan(List<Planned> servers, Map<String, String> commands) {
     /// The command for one server, with all placeholders filled in; null if there is none.
     @Nullable
     String command(Planned server, String action) {
-        String command = commands.get("server." + server.id() + "." + action);
-        if (command == null) {
-            command = commands.get(action);
-        }
+        String command = commands.getOrDefault("server." + server.id() + "." + action, commands.get(action));
         if (command == null) {
             return null;
         }
@@ -106,6 +104,10 @@ record MigrationPlan(List<Planned> servers, Map<String, String> commands) {
                 .replace("{host}", server.address().host())
                 .replace("{port}", Integer.toString(server.address().port()))
                 .replace("{config}", config == null ? "" : config.toString());
+    }
+
+    List<ServerAddress> addresses() {
+        return servers.stream().map(Planned::address).toList();
     }
 
     /// Whether all servers are on this machine, and are stopped by signals.

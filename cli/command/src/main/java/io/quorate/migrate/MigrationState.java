@@ -1,7 +1,7 @@
 package io.quorate.migrate;
 
+import io.quorate.command.LocalFiles;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,17 +31,13 @@ final class MigrationState {
     MigrationState(Path file, Direction direction) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-                lines.load(reader);
-            }
+            lines.putAll(LocalFiles.readProperties(file, StandardCharsets.UTF_8));
         }
         String before = lines.getProperty("direction", direction.name());
         if (!direction.name().equals(before)) {
             reversed = true;
             // Keep only the entry of the server that is down.
-            lines.stringPropertyNames().stream()
-                    .filter(name -> lines.getProperty(name).equals(Progress.DONE.name()))
-                    .forEach(lines::remove);
+            lines.values().removeIf(Progress.DONE.name()::equals);
         }
         lines.setProperty("direction", direction.name());
     }

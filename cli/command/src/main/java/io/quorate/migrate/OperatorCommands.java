@@ -14,22 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// Runs the commands of a plan.
-final class OperatorCommands {
+///
+/// @param say prints the output of commands
+record OperatorCommands(Consumer<String> say) {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int LAST_LINES = 15;
 
     /// The exit code of a command that timed out.
     private static final int STILL_RUNNING = -1;
 
-    private final Consumer<String> say;
-
     /// The exit code and the output of a command.
     record Output(int exitCode, List<String> lines) {}
-
-    /// @param say prints the output of commands
-    OperatorCommands(Consumer<String> say) {
-        this.say = say;
-    }
 
     /// Blocks until the command has ended. Its background processes continue.
     void run(MigrationPlan.Planned server, String command) throws MigrationAborted, IOException, InterruptedException {

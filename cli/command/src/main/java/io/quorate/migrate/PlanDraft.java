@@ -9,18 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /// Makes a plan from the replies of the servers, and its text as a template.
 final class PlanDraft {
     private PlanDraft() {}
 
     /// @param configs one for each address, or one for all, or none
-    /// @param commands by action; those that were not given are empty
+    /// @param commands by action
     static MigrationPlan plan(
-            List<ServerAddress> addresses, List<Path> configs, Map<String, Optional<String>> commands, Probe probe)
-            throws CommandException, InterruptedException {
+            List<ServerAddress> addresses, List<Path> configs, Map<String, String> commands, Probe probe)
+            throws InterruptedException {
         if (configs.size() > 1 && configs.size() != addresses.size()) {
             throw new CommandException("Name one zoo.cfg for each of the " + addresses.size()
                     + " servers in --server, in their order, or one for all.");
@@ -39,9 +37,7 @@ final class PlanDraft {
                     addresses.get(i),
                     config == null ? null : config.toAbsolutePath()));
         }
-        Map<String, String> given = new TreeMap<>();
-        commands.forEach((action, command) -> command.ifPresent(text -> given.put(action, text)));
-        return new MigrationPlan(servers, given);
+        return new MigrationPlan(servers, commands);
     }
 
     static List<String> lines(MigrationPlan plan) {
@@ -59,11 +55,9 @@ final class PlanDraft {
         lines.add(
                 "# How they are stopped and started; {host}, {port}, {id} and {config} are filled in. A command for one");
         lines.add("# server only is written as server.1.apache.stop=...");
-        for (String action : List.of("stop", "start")) {
-            lines.add("apache." + action + "=" + command("apache", action));
-        }
-        for (String action : List.of("stop", "start")) {
-            lines.add("quorate." + action + "=" + command("quorate", action));
+        for (String whose : List.of("apache", "quorate")) {
+            lines.add(whose + ".stop=" + command(whose, "stop"));
+            lines.add(whose + ".start=" + command(whose, "start"));
         }
         lines.add("");
         lines.add(

@@ -1,6 +1,8 @@
 package io.quorate.migrate;
 
 import io.quorate.command.ClientConfiguration;
+import io.quorate.command.LocalFiles;
+import io.quorate.command.Sentences;
 import io.quorate.doctor.checks.RunningEnsembleCheck;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks before the first server is stopped.
-final class PreflightCheck {
+record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Findings findings) {
     /// Keys that Apache's servers read only as JVM options, not from the file.
     private static final List<String> JVM_ONLY_KEYS = List.of(
             "jute.maxbuffer",
@@ -33,39 +35,20 @@ final class PreflightCheck {
             "znode.container.maxPerMinute",
             "znode.container.maxNeverUsedIntervalMs");
 
-    private final MigrationPlan plan;
-    private final Direction direction;
-    private final EnsembleStatus ensemble;
-    private final Findings findings = new Findings();
-
-    private PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus ensemble) {
-        this.plan = plan;
-        this.direction = direction;
-        this.ensemble = ensemble;
-    }
-
     /// @param heapBytes the heap of the new servers, if the operator has named it
-    static Findings examine(
-            MigrationPlan plan,
-            Direction direction,
-            EnsembleStatus ensemble,
-            ClientConfiguration client,
-            OptionalLong heapBytes)
-            throws IOException, InterruptedException {
-        PreflightCheck preflight = new PreflightCheck(plan, direction, ensemble);
-        List<ConfiguredServer> configurations = preflight.configurations();
+    void examine(ClientConfiguration client, OptionalLong heapBytes) throws IOException, InterruptedException {
+        List<ConfiguredServer> configurations = configurations();
         RunningEnsembleCheck.checkDuringMigration(
-                ApacheAdminServer.withDigests(ensemble.servers(), configurations), configurations, preflight.findings);
-        preflight.versions();
-        preflight.members();
-        MachineCheck.examine(plan, direction, ensemble, preflight.findings);
+                ApacheAdminServer.withDigests(ensemble.servers(), configurations), configurations, findings);
+        versions();
+        members();
+        new MachineCheck(plan, direction, ensemble, findings).examine();
         if (direction == Direction.BACK) {
-            TreeCheck.examine(ensemble, client, preflight.findings);
+            TreeCheck.examine(ensemble, client, findings);
         } else {
-            MemoryCheck.examine(plan, ensemble, heapBytes, preflight.findings);
+            MemoryCheck.examine(plan, ensemble, heapBytes, findings);
         }
-        preflight.commands();
-        return preflight.findings;
+        commands();
     }
 
     // ---- configurations
@@ -136,9 +119,7 @@ final class PreflightCheck {
                     "A server of Quorate would not start: " + refusal.getMessage() + ".",
                     "Change it on all servers first, or stay with Apache's.");
         } finally {
-            for (String name : List.of("myid", "zoo.cfg", "")) {
-                Files.deleteIfExists(stage.resolve(name));
-            }
+            LocalFiles.deleteAll(stage);
         }
         if (Files.exists(config.resolveSibling("java.env"))) {
             findings.note(
@@ -170,20 +151,12 @@ final class PreflightCheck {
         String value = configured.entries().get("jute.maxbuffer");
         String remedy = "Set -Djute.maxbuffer=" + value + " in SERVER_JVMFLAGS (java.env) on every server, and restart"
                 + " each before you begin.";
-        if (direction == Direction.TO_QUORATE) {
-            findings.warning(
-                    config,
-                    "jute.maxbuffer=" + value
-                            + " has no effect in the file on Apache's servers. While one of them is in"
-                            + " the ensemble, writes that it cannot read are refused.",
-                    remedy);
-        } else {
-            findings.warning(
-                    config,
-                    "jute.maxbuffer=" + value + " is set in the file, where Apache's servers do not read it: they would"
-                            + " not start on larger txns and znodes, nor follow a leader that has them.",
-                    remedy);
-        }
+        String what = direction == Direction.TO_QUORATE
+                ? " has no effect in the file on Apache's servers. While one of them is in the ensemble, writes that"
+                        + " it cannot read are refused."
+                : " is set in the file, where Apache's servers do not read it: they would not start on larger txns"
+                        + " and znodes, nor follow a leader that has them.";
+        findings.warning(config, "jute.maxbuffer=" + value + what, remedy);
     }
 
     private void same(Planned server, Path config, ConfiguredServer configured) {
@@ -278,7 +251,6 @@ final class PreflightCheck {
     }
 
     private static String numbers(List<Long> ids) {
-        return (ids.size() == 1 ? "server " : "servers ")
-                + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return (ids.size() == 1 ? "server " : "servers ") + Sentences.list(ids.stream());
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.recover;
 import io.quorate.command.CommandException;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.probe.Concurrently;
+import io.quorate.probe.Probe;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -18,19 +20,13 @@ import io.quorate.transport.election.ElectionSettings;
 import io.quorate.transport.tls.UnusableKeysException;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.Member;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -75,7 +71,7 @@ final class MemberSurvey {
     /// Blocks until each member has replied or timed out.
     ///
     /// @param lost servers that count as unreachable unless they reply
-    static List<MemberState> of(ServerConfig config, Set<ServerId> lost) throws CommandException, InterruptedException {
+    static List<MemberState> of(ServerConfig config, Set<ServerId> lost) throws InterruptedException {
         if (config.membership().standalone()) {
             return List.of();
         }
@@ -95,21 +91,11 @@ final class MemberSurvey {
             }
         };
         var settings = new ElectionSettings(asker, List.of(), List.of(), 1, timeoutMillis, timeoutMillis, false);
-        List<MemberState> states = new ArrayList<>();
         // The port never listens, and only dials.
-        try (ElectionPort port = new ElectionPort(settings, security, inbox);
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ElectionPort port = new ElectionPort(settings, security, inbox)) {
             port.setMembers(addresses);
-            List<Future<MemberState>> results = addresses.keySet().stream()
-                    .map(server -> threads.submit(() -> ask(port, server, lost.contains(server))))
-                    .toList();
-            for (Future<MemberState> result : results) {
-                states.add(result.get());
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
+            return Concurrently.ask(addresses.keySet(), server -> ask(port, server, lost.contains(server)));
         }
-        return states;
     }
 
     private MemberState ask(ElectionPort port, ServerId server, boolean isLost)
@@ -136,11 +122,7 @@ final class MemberSurvey {
 
     /// Tells a server that is gone from one that is frozen, or that rejects this machine's certificate or login.
     private boolean acceptsConnections(InetSocketAddress address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), timeoutMillis);
-            return true;
-        } catch (IOException ignored) {
-            return false;
-        }
+        return Probe.whyClosed(address.getHostString(), address.getPort(), timeoutMillis)
+                .isEmpty();
     }
 }

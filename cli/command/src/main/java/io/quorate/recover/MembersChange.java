@@ -1,7 +1,7 @@
 package io.quorate.recover;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.Ownership;
+import io.quorate.command.LocalFiles;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -31,7 +31,7 @@ record MembersChange(
 
     /// @throws CommandException if the change is not possible
     static MembersChange of(ConfiguredServer server, ServerConfig config, boolean keepsMembers, long epoch)
-            throws CommandException, IOException {
+            throws IOException {
         ServerConfig.Membership membership = config.membership();
         Path own = config.file();
         if (keepsMembers && !membership.standalone() && !membership.ensemble().mayLead(membership.self())) {
@@ -55,7 +55,7 @@ record MembersChange(
         return new MembersChange(membership, file, dynamic, shrinks, epoch);
     }
 
-    private static boolean namesDynamicFile(Path file) throws CommandException {
+    private static boolean namesDynamicFile(Path file) {
         try {
             return !ConfigText.read(file)
                     .entries()
@@ -89,8 +89,8 @@ record MembersChange(
             MembershipFiles files = new MembershipFiles(new RealDisk(), membership.self(), file);
             if (dynamic) {
                 files.save(Configurations.of(after));
-                Ownership.passToOwnerOfDirectory(Path.of(file + ".dynamic." + Long.toHexString(after.version())));
-                Ownership.passToOwnerOfDirectory(file);
+                LocalFiles.passToOwnerOfDirectory(Path.of(file + ".dynamic." + Long.toHexString(after.version())));
+                LocalFiles.passToOwnerOfDirectory(file);
             } else {
                 files.saveStatic(after);
             }

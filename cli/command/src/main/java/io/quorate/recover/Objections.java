@@ -26,16 +26,17 @@ final class Objections {
             MemberState own, boolean mayVote, List<MemberState> others, Configurations configurations) {
         List<ServerId> led = idsOf(others, member -> member.kind() == Kind.LED);
         if (!led.isEmpty()) {
-            return Optional.of("The ensemble has a leader, according to " + servers(led)
+            return Optional.of("The ensemble has a leader, according to " + Sentences.servers(led)
                     + ". Start this server: it gets the leader's data."
                     + " If those servers have started empty, and this one has the data, stop them first.");
         }
         List<ServerId> silent = idsOf(others, member -> member.kind() == Kind.SILENT);
         if (!silent.isEmpty()) {
-            return Optional.of("It is not known whether the ensemble has a leader: no reply from " + servers(silent)
-                    + ". Stop a server that hangs, and compare the settings for TLS and SASL."
-                    + " If it is lost for good, and only a proxy accepts its connections, add --lost "
-                    + silent.getFirst() + ".");
+            return Optional.of(
+                    "It is not known whether the ensemble has a leader: no reply from " + Sentences.servers(silent)
+                            + ". Stop a server that hangs, and compare the settings for TLS and SASL."
+                            + " If it is lost for good, and only a proxy accepts its connections, add --lost "
+                            + silent.getFirst() + ".");
         }
         List<ServerId> withData = new ArrayList<>(idsOf(others, member -> member.kind() == Kind.WITH_DATA));
         if (mayVote) {
@@ -46,7 +47,7 @@ final class Objections {
             return Optional.of("No recovery is needed: this server is intact, and the only voter. Start it.");
         }
         if (configurations.isQuorum(withData)) {
-            return Optional.of("No recovery is needed: the data of " + servers(withData)
+            return Optional.of("No recovery is needed: the data of " + Sentences.servers(withData)
                     + " makes a quorum. Start this server. If no leader is elected then, run 'quorate doctor'.");
         }
         return others.stream()
@@ -59,10 +60,5 @@ final class Objections {
 
     private static List<ServerId> idsOf(List<MemberState> members, Predicate<MemberState> condition) {
         return members.stream().filter(condition).map(MemberState::server).toList();
-    }
-
-    /// Returns "server 1" or "servers 1 and 2".
-    static String servers(List<ServerId> ids) {
-        return (ids.size() == 1 ? "server " : "servers ") + Sentences.enumerate(ids);
     }
 }

@@ -1,13 +1,16 @@
 package io.quorate.recover;
 
+import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
-import io.quorate.command.Confirmation;
-import io.quorate.command.Ownership;
+import io.quorate.command.LocalFiles;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
+import io.quorate.command.Subcommand;
+import io.quorate.ensemble.LocalServers;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.probe.Probe;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.survivor.RecoveryEpochs;
 import io.quorate.runtime.survivor.Survivor;
@@ -15,37 +18,28 @@ import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.StorageSettings;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Continues from one surviving server.
 @Command(
         name = "recover",
-        mixinStandardHelpOptions = true,
         description = {
             "Continues from a surviving server when the majority of an ensemble is lost for good. Writes that only the"
                     + " lost servers had are lost, and all sessions end.",
             "Stop one survivor, and run this there. It asks the other members, shows what it has and what may be lost,"
                     + " and asks before it changes anything."
         })
-public final class RecoverCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class RecoverCommand extends Subcommand {
     @Parameters(paramLabel = "ZOO_CFG", description = "The configuration of this stopped server.")
     private Path file = Path.of("");
 
@@ -74,7 +68,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private boolean yes;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected int run() throws InterruptedException {
         ServerLogging.turnOff();
         try {
             ConfiguredServer server = ConfiguredServer.read(file, null, null);
@@ -88,14 +82,12 @@ public final class RecoverCommand implements Callable<Integer> {
             } finally {
                 passFilesToServer(config);
             }
-        } catch (CommandException e) {
-            return fail(e.sentence());
         } catch (IOException e) {
-            return fail("Cannot use the files of " + file + ": " + e);
+            return fail(1, "Cannot use the files of " + file + ": " + e);
         }
     }
 
-    private static void checkHasFiles(ServerConfig config) throws CommandException {
+    private static void checkHasFiles(ServerConfig config) {
         Path snapshots = config.directories().snapshots();
         if (!Files.isDirectory(snapshots)) {
             throw noData(snapshots + " does not exist");
@@ -107,7 +99,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 + ". Run the command on a server that has data, or restore a backup with 'quorate restore'.");
     }
 
-    private static Survivor open(ServerConfig config) throws CommandException {
+    private static Survivor open(ServerConfig config) {
         ServerConfig.Storage storage = config.storage();
         ServerConfig.Directories directories = config.directories();
         // A missing dataLogDir is not created: it may be a volume that is not mounted, with the newest txns.
@@ -142,24 +134,24 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private int recover(ConfiguredServer server, ServerConfig config, Survivor survivor)
-            throws CommandException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         ServerConfig.Membership membership = config.membership();
         Zxid last = survivor.history().tree().zxid();
         if (last.equals(Zxid.ZERO)) {
             throw noData("no txn can be read in " + config.directories().logs());
         }
-        RunningServerCheck.check(config);
+        checkStopped(config);
         Set<ServerId> lostIds = lostIds(membership);
         List<MemberState> others = MemberSurvey.of(config, lostIds);
-        say(RecoveryText.findings(config, survivor, others));
+        RecoveryText.findings(config, survivor, others).forEach(this::say);
         check(membership, survivor, others);
         long epoch = epoch(membership.self(), survivor, others);
         MembersChange change = MembersChange.of(server, config, keepsMembers, epoch);
         checkFreeSpace(config, survivor);
-        say(RecoveryText.plan(config, survivor, change));
+        RecoveryText.plan(config, survivor, change).forEach(this::say);
         if (!yes) {
-            if (!Confirmation.ask(spec.commandLine().getOut())) {
-                return fail("Nothing was done.");
+            if (!confirms()) {
+                return fail(1, "Nothing was done.");
             }
             // The lost servers may have returned while the question was open.
             check(membership, survivor, MemberSurvey.of(config, lostIds));
@@ -167,14 +159,27 @@ public final class RecoverCommand implements Callable<Integer> {
         try {
             survivor.recover(epoch, System.currentTimeMillis(), change::save);
         } catch (StorageFailure | UncheckedIOException e) {
-            return fail("The recovery is not complete: " + e.getMessage()
-                    + ". Remove the cause, and run the command again; until then the server does not start.");
+            return fail(
+                    1,
+                    "The recovery is not complete: " + e.getMessage()
+                            + ". Remove the cause, and run the command again; until then the server does not start.");
         }
-        say(RecoveryText.nextSteps(file, change));
+        RecoveryText.nextSteps(file, change).forEach(this::say);
         return 0;
     }
 
-    private Set<ServerId> lostIds(ServerConfig.Membership membership) throws CommandException {
+    /// Finds a server that runs on the files without locking them, as ZooKeeper does.
+    private static void checkStopped(ServerConfig config) {
+        int timeoutMillis = config.membership().connectTimeoutMillis();
+        for (ServerAddress own : LocalServers.clientAddresses(config)) {
+            if (Probe.whyClosed(own.host(), own.port(), timeoutMillis).isEmpty()) {
+                throw new CommandException(
+                        "A server listens on the client port " + own.port() + ". Stop this server first.");
+            }
+        }
+    }
+
+    private Set<ServerId> lostIds(ServerConfig.Membership membership) {
         for (long id : lost) {
             ServerId server = new ServerId(id);
             if (server.equals(membership.self()) || membership.configurations().member(server) == null) {
@@ -184,8 +189,7 @@ public final class RecoverCommand implements Callable<Integer> {
         return lost.stream().map(ServerId::new).collect(Collectors.toSet());
     }
 
-    private static void check(ServerConfig.Membership membership, Survivor survivor, List<MemberState> others)
-            throws CommandException {
+    private static void check(ServerConfig.Membership membership, Survivor survivor, List<MemberState> others) {
         var own = new MemberState(
                 membership.self(),
                 MemberState.Kind.WITH_DATA,
@@ -201,7 +205,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    private long epoch(ServerId self, Survivor survivor, List<MemberState> others) throws CommandException {
+    private long epoch(ServerId self, Survivor survivor, List<MemberState> others) {
         long elsewhere = others.stream()
                 .mapToLong(member -> Math.max(member.epoch(), member.recoveredEpoch()))
                 .max()
@@ -216,7 +220,7 @@ public final class RecoverCommand implements Callable<Integer> {
         return epoch;
     }
 
-    private static void checkFreeSpace(ServerConfig config, Survivor survivor) throws CommandException, IOException {
+    private static void checkFreeSpace(ServerConfig config, Survivor survivor) throws IOException {
         Path directory = config.directories().snapshots();
         long needed = survivor.history().tree().approximateSnapshotBytes();
         long free = Files.getFileStore(directory).getUsableSpace();
@@ -230,23 +234,9 @@ public final class RecoverCommand implements Callable<Integer> {
     private static void passFilesToServer(ServerConfig config) throws IOException {
         for (Path directory :
                 List.of(config.directories().snapshots(), config.directories().logs())) {
-            try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-                for (Path made : files.toList()) {
-                    Ownership.passToOwnerOfDirectory(made);
-                }
+            for (Path made : LocalFiles.list(directory)) {
+                LocalFiles.passToOwnerOfDirectory(made);
             }
         }
-    }
-
-    private void say(List<String> lines) {
-        PrintWriter out = spec.commandLine().getOut();
-        lines.forEach(out::println);
-        out.flush();
-    }
-
-    private int fail(String sentence) {
-        spec.commandLine().getErr().println(sentence);
-        spec.commandLine().getErr().flush();
-        return 1;
     }
 }

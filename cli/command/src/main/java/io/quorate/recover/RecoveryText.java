@@ -81,12 +81,12 @@ final class RecoveryText {
             return lines;
         }
         if (!change.shrinks()) {
-            lines.add("It serves when a quorum of the voters runs. Start " + Objections.servers(formerVoters)
+            lines.add("It serves when a quorum of the voters runs. Start " + Sentences.servers(formerVoters)
                     + ", or replacements with the same zoo.cfg and myid. They get this server's data.");
             return lines;
         }
         lines.add("It serves alone, and has the only copy of new writes. To grow back:");
-        lines.add("  1. Start " + Objections.servers(formerVoters)
+        lines.add("  1. Start " + Sentences.servers(formerVoters)
                 + ", or replacements with the former zoo.cfg and myid. "
                 + (change.isReconfigurable() ? "They join without a vote." : "They wait for step 2."));
         if (change.isReconfigurable()) {

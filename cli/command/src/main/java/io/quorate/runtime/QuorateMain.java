@@ -2,6 +2,7 @@ package io.quorate.runtime;
 
 import io.quorate.backup.BackupCommand;
 import io.quorate.backup.RestoreCommand;
+import io.quorate.command.Subcommand;
 import io.quorate.doctor.DoctorCommand;
 import io.quorate.ensemble.LeaderCommand;
 import io.quorate.history.HistoryCommand;
@@ -18,13 +19,10 @@ import io.quorate.toolkit.LogCommand;
 import io.quorate.toolkit.SnapshotCommand;
 import io.quorate.top.TopCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /// The commands of `quorate` that run in this program. The script adds the others, such as the shell.
 @Command(
@@ -33,7 +31,7 @@ import picocli.CommandLine.Spec;
         versionProvider = QuorateMain.VersionText.class,
         scope = ScopeType.INHERIT,
         description = "A coordination service for distributed systems, compatible with Apache ZooKeeper.")
-public final class QuorateMain implements Callable<Integer> {
+public final class QuorateMain extends Subcommand {
     private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
             InitCommand.class,
@@ -54,16 +52,13 @@ public final class QuorateMain implements Callable<Integer> {
             RehearseCommand.class,
             VersionCommand.class);
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     private QuorateMain() {}
 
     public static void main(String[] args) {
-        System.exit(run(args));
+        System.exit(execute(args));
     }
 
-    private static int run(String[] args) {
+    private static int execute(String[] args) {
         String name = args.length == 0 ? "" : args[0];
         if (List.of("help", "--help", "-h").contains(name)) {
             System.out.print(CommandList.of(COMMANDS));
@@ -84,8 +79,8 @@ public final class QuorateMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getErr());
+    protected int run() {
+        commandLine().usage(err());
         return 2;
     }
 
@@ -101,13 +96,10 @@ public final class QuorateMain implements Callable<Integer> {
     }
 
     @Command(name = "version", description = "Prints the version.")
-    static final class VersionCommand implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
-
+    static final class VersionCommand extends Subcommand {
         @Override
-        public Integer call() {
-            spec.commandLine().getOut().println(new VersionText().getVersion()[0]);
+        protected int run() {
+            say(new VersionText().getVersion()[0]);
             return 0;
         }
     }

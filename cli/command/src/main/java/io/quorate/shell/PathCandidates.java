@@ -2,13 +2,14 @@ package io.quorate.shell;
 
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
 import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.RelativePath;
 import io.quorate.shell.session.ShellSession;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import org.jline.reader.Candidate;
 
 /// Finds the znodes that can complete a partial path. The requests to the server are limited in time and size.
-final class PathCandidates {
+record PathCandidates(ShellSession shell) {
     /// How long each request may take.
     private static final long TIMEOUT_MILLIS = 1000;
 
@@ -32,12 +33,6 @@ final class PathCandidates {
 
     /// The longest list to request from a server that does not support paging.
     private static final int MAX_CHILDREN = 50_000;
-
-    private final ShellSession shell;
-
-    PathCandidates(ShellSession shell) {
-        this.shell = shell;
-    }
 
     /// Empty also if the server does not answer in time.
     List<Candidate> of(String word) {
@@ -59,7 +54,7 @@ final class PathCandidates {
                 | TimeoutException
                 | IllegalArgumentException
                 | RequestException
-                | CommandFailedException ignored) {
+                | CommandException ignored) {
             // The children cannot be listed, so there are no candidates.
             return List.of();
         }
@@ -85,10 +80,8 @@ final class PathCandidates {
             stats.put(name, client.exists(ZnodePath.child(parent, name), false));
         }
         for (Map.Entry<String, CompletableFuture<Optional<Stat>>> entry : stats.entrySet()) {
-            boolean hasChildren = entry.getValue()
-                    .get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                    .map(stat -> stat.numChildren() > 0)
-                    .orElse(false);
+            boolean hasChildren =
+                    get(entry.getValue()).map(stat -> stat.numChildren() > 0).orElse(false);
             String name = entry.getKey();
             // Absolute paths, as in zkCli.sh, must not end with a slash.
             String shown = hasChildren && shell.currentZnode() != null ? name + "/" : name;
@@ -137,10 +130,6 @@ final class PathCandidates {
     }
 
     private static String common(String first, String last) {
-        int length = 0;
-        while (length < Math.min(first.length(), last.length()) && first.charAt(length) == last.charAt(length)) {
-            length++;
-        }
-        return first.substring(0, length);
+        return first.substring(0, Arrays.mismatch(first.toCharArray(), last.toCharArray()));
     }
 }

@@ -6,13 +6,12 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.ConnectionState;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
 import io.quorate.command.TerminalWriter;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.commands.SessionCommands;
-import io.quorate.shell.session.CommandFailedException;
-import io.quorate.shell.session.Credentials;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
@@ -59,12 +58,7 @@ public final class ShellMain {
     }
 
     /// @return the exit code
-    static int run(String[] arguments, ShellStyle style, PrintStream out, PrintStream err)
-            throws IOException, InterruptedException {
-        return run(arguments, style, false, out, err);
-    }
-
-    private static int run(String[] arguments, ShellStyle style, boolean terminal, PrintStream out, PrintStream err)
+    static int run(String[] arguments, ShellStyle style, boolean terminal, PrintStream out, PrintStream err)
             throws IOException, InterruptedException {
         try {
             ShellOptions options = ShellOptions.of(style, System.getenv(), arguments);
@@ -78,7 +72,7 @@ public final class ShellMain {
                 return ExitCode.OK;
             }
             return new ShellMain(options, style, terminal).run(out, err);
-        } catch (CommandFailedException e) {
+        } catch (CommandException e) {
             err.println(e.getMessage());
             return e.exitCode();
         }

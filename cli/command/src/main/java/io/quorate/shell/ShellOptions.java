@@ -1,6 +1,6 @@
 package io.quorate.shell;
 
-import io.quorate.shell.session.CommandFailedException;
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.ConnectTimeout;
 import io.quorate.shell.session.NearestName;
 import io.quorate.shell.session.ShellStyle;
@@ -83,7 +83,7 @@ final class ShellOptions {
         }
     }
 
-    /// @throws CommandFailedException with the error
+    /// @throws CommandException with the error
     static ShellOptions of(ShellStyle style, Map<String, String> environment, String... arguments) {
         return new ShellOptions(style, environment, List.of(arguments));
     }
@@ -138,13 +138,13 @@ final class ShellOptions {
         return null;
     }
 
-    private CommandFailedException unknown(String name) {
+    private CommandException unknown(String name) {
         if (style == ShellStyle.ZOOKEEPER) {
             return wrong("There is no option " + name);
         }
         List<String> names =
                 ALL.stream().flatMap(option -> option.names().stream()).toList();
-        return new CommandFailedException(
+        return new CommandException(
                 "Unknown option " + name + "." + NearestName.question(name, names) + " --help lists all options.");
     }
 
@@ -168,8 +168,8 @@ final class ShellOptions {
                 + (option.own() ? "a time such as 10s or 500ms" : "milliseconds"));
     }
 
-    private static CommandFailedException wrong(String what) {
-        return new CommandFailedException(what + " (--help shows all options and commands)");
+    private static CommandException wrong(String what) {
+        return new CommandException(what + " (--help shows all options and commands)");
     }
 
     String server() {

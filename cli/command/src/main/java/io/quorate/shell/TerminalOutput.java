@@ -1,5 +1,6 @@
 package io.quorate.shell;
 
+import io.quorate.command.TerminalWriter;
 import java.io.Console;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ final class TerminalOutput {
     /// A console needs standard input to be a terminal too. In `quorate shell get /a < file` it is not, but the script
     /// that starts the shell can tell.
     static boolean isTerminal() {
-        return console() != null || Boolean.getBoolean("quorate.terminal");
+        return console() != null || TerminalWriter.isTerminal();
     }
 
     /// Reads answers; null without a terminal.

@@ -4,7 +4,6 @@ import io.quorate.shell.commands.Commands;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import java.util.ArrayList;
 import java.util.List;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
@@ -39,20 +38,15 @@ record WordCompleter(ShellSession shell) implements Completer {
 
     /// Whether the command's syntax expects a path after the words `before`.
     static boolean isPath(Command command, List<String> before) {
-        List<String> names = new ArrayList<>();
-        String value = "";
-        for (String part : command.syntax().replaceAll("\\[-[^]]*]", "").split("[\\s\\[\\]]+", -1)) {
-            // The value of a flag that is not optional follows it.
-            if (!part.isEmpty() && !part.startsWith("-") && !value.startsWith("-")) {
-                names.add(part);
-            }
-            value = part;
-        }
+        List<String> names = command.wordNames().stream()
+                .map(name -> name.replaceAll("[\\[\\]]", ""))
+                .toList();
         int position = 0;
         boolean ofFlag = false;
         for (String word : before) {
             if (ofFlag || word.startsWith("-")) {
-                ofFlag = !ofFlag && takesValue(command, word.substring(1));
+                Flag flag = ofFlag ? null : command.flag(word.substring(1));
+                ofFlag = flag != null && !flag.value().isEmpty();
             } else {
                 position++;
             }
@@ -61,10 +55,5 @@ record WordCompleter(ShellSession shell) implements Completer {
         String last = names.isEmpty() ? "" : names.getLast();
         String name = position < names.size() ? names.get(position) : last.endsWith("...") ? last : "";
         return !ofFlag && List.of("path", "from", "to").contains(name.replace("...", ""));
-    }
-
-    private static boolean takesValue(Command command, String flagName) {
-        return command.flags().stream()
-                .anyMatch(flag -> flag.name().equals(flagName) && !flag.value().isEmpty());
     }
 }

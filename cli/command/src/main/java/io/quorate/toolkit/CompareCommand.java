@@ -1,38 +1,29 @@
 package io.quorate.toolkit;
 
+import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// Does what `zkSnapshotComparer.sh` does, with its options and output.
 @Command(
         name = "compare",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints where two snapshots, Quorate's or Apache's, differ in size.",
             "Level by level, it lists the znodes that only one has, and those with larger subtrees in one of them.",
             "To compare data, use diff in the shell."
         })
-public final class CompareCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class CompareCommand extends Subcommand {
     @Option(
             names = {"-l", "--left"},
             required = true,
@@ -72,14 +63,14 @@ public final class CompareCommand implements Callable<Integer> {
     private boolean interactive;
 
     @Override
-    public Integer call() throws IOException {
-        PrintWriter out = TerminalWriter.ifTerminal(spec.commandLine().getOut());
+    protected int run() throws IOException {
+        PrintWriter out = TerminalWriter.ifTerminal(out());
         ZnodeLevels older = read(left, out);
         ZnodeLevels newer = read(right, out);
         out.println(older.summary());
         out.println(newer.summary());
         if (interactive) {
-            ask(older, newer, out);
+            browse(older, newer, out);
         } else {
             printLimits(out);
             for (int depth = 0; depth < depths(older, newer); depth++) {
@@ -87,13 +78,12 @@ public final class CompareCommand implements Callable<Integer> {
             }
         }
         out.println("All layers compared.");
-        out.flush();
         return 0;
     }
 
     private ZnodeLevels read(Path file, PrintWriter out) throws IOException {
         if (!Files.isReadable(file)) {
-            throw new ParameterException(spec.commandLine(), "Cannot read the file " + file + ".");
+            throw new ParameterException(commandLine(), "Cannot read the file " + file + ".");
         }
         long start = System.nanoTime();
         TreeBuilder builder = new TreeBuilder();
@@ -101,7 +91,7 @@ public final class CompareCommand implements Callable<Integer> {
         try {
             tree = builder.build(new DataFileReader(new RealDisk()).read(file, builder));
         } catch (MalformedException e) {
-            throw new ParameterException(spec.commandLine(), file + " is damaged: " + e.getMessage(), e);
+            throw new ParameterException(commandLine(), file + " is damaged: " + e.getMessage(), e);
         }
         long read = System.nanoTime();
         out.println("Deserialized snapshot in %s in %f seconds".formatted(file.getFileName(), (read - start) / 1e9));
@@ -126,16 +116,14 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     /// Ends after the last level, or at the end of the input.
-    private void ask(ZnodeLevels older, ZnodeLevels newer, PrintWriter out) throws IOException {
+    private void browse(ZnodeLevels older, ZnodeLevels newer, PrintWriter out) {
         int levels = depths(older, newer);
-        BufferedReader answers = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         int depth = 0;
         while (depth < levels) {
             out.println(
                     "Level %d of 0 to %d. Enter: show it. A number: show that level. /a/path: show what is below it."
                             .formatted(depth, levels - 1));
-            out.flush();
-            String answer = answers.readLine();
+            String answer = ask("");
             if (answer == null) {
                 return;
             }

@@ -1,5 +1,7 @@
 package io.quorate.toolkit;
 
+import io.quorate.command.CommandException;
+import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -9,38 +11,26 @@ import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.storage.log.LogCopy;
 import io.quorate.storage.log.LogRecords;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Does what `zkTxnLogToolkit.sh` does, with its options and output.
 @Command(
         name = "log",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the txns of a log file, Quorate's or Apache's, one per line.",
             "It can also copy a log file: with corrected checksums (--recover), or up to a txn (--chop)."
         })
-public final class LogCommand implements Callable<Integer> {
-    private static final int UNUSABLE = 2;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class LogCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "A log file, such as data/version-2/log.100000001.")
     private Path file = Path.of("");
 
@@ -78,57 +68,41 @@ public final class LogCommand implements Callable<Integer> {
     @Mixin
     private TxnFilter filter = new TxnFilter();
 
-    private @Nullable BufferedReader answers;
-
-    /// The user has answered "abort".
-    private static final class Abandoned extends Exception {
-        private static final long serialVersionUID = 1L;
-    }
-
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         if ((chop || recover) && !filter.isEmpty()) {
-            return reportError(
-                    UNUSABLE, "--recover and --chop copy all txns: omit --below, --session, --from and --to.");
+            return fail(INVALID, "--recover and --chop copy all txns: omit --below, --session, --from and --to.");
         }
         if (!Files.isReadable(file)) {
-            return reportError(UNUSABLE, "File doesn't exist or not readable: " + file);
+            return fail(INVALID, "File doesn't exist or not readable: " + file);
         }
         LogRecords records;
         try {
             records = LogRecords.open(file);
         } catch (MalformedException ignored) {
-            return reportError(UNUSABLE, "Invalid magic number for " + file.getFileName());
+            return fail(INVALID, "Invalid magic number for " + file.getFileName());
         }
         try (records) {
             return dump || !(chop || recover) ? dump(records) : chop ? chop(records) : recover(records);
         } catch (MalformedException ignored) {
             OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, DataFileReader.MAX_RECORD_BYTES);
-            return reportError(
+            return fail(
                     1,
                     oversize == null
                             ? "Last transaction was partial."
                             : oversize.description() + ": " + oversize.remedy() + ".");
         } catch (IllegalArgumentException e) {
-            return reportError(UNUSABLE, String.valueOf(e.getMessage()));
-        } catch (Abandoned ignored) {
-            return reportError(0, "Recovery aborted.");
-        } finally {
-            out().flush();
+            return fail(INVALID, String.valueOf(e.getMessage()));
         }
     }
 
-    private PrintWriter out() {
-        return TerminalWriter.ifTerminal(spec.commandLine().getOut());
-    }
-
-    private int reportError(int code, String sentence) {
-        spec.commandLine().getErr().println(sentence);
-        return code;
+    @Override
+    protected PrintWriter out() {
+        return TerminalWriter.ifTerminal(super.out());
     }
 
     private void announce(LogRecords records) {
-        out().println("ZooKeeper Transactional Log File with dbid " + records.dbid() + " txnlog format version "
+        say("ZooKeeper Transactional Log File with dbid " + records.dbid() + " txnlog format version "
                 + records.version());
     }
 
@@ -141,12 +115,12 @@ public final class LogCommand implements Callable<Integer> {
                 continue;
             }
             if (!entry.hasValidChecksum()) {
-                out().println("CRC ERROR - " + line(entry));
+                say("CRC ERROR - " + line(entry));
             }
-            out().println(line(entry));
+            say(line(entry));
             count++;
         }
-        out().println("EOF reached after " + count + (filter.isEmpty() ? " txns." : " txns that were wanted."));
+        say("EOF reached after " + count + (filter.isEmpty() ? " txns." : " txns that were wanted."));
         return 0;
     }
 
@@ -159,10 +133,10 @@ public final class LogCommand implements Callable<Integer> {
         }
     }
 
-    private int recover(LogRecords records) throws IOException, Abandoned {
+    private int recover(LogRecords records) throws IOException {
         Path target = file.resolveSibling(file.getFileName() + ".fixed");
         if (Files.exists(target)) {
-            return reportError(UNUSABLE, "Recovery file " + target + " already exists or not writable");
+            return fail(INVALID, "Recovery file " + target + " already exists or not writable");
         }
         int count = 0;
         int repaired = 0;
@@ -172,35 +146,30 @@ public final class LogCommand implements Callable<Integer> {
                 LogRecords.Entry kept = entry.hasValidChecksum() ? entry : repaired(entry);
                 repaired += kept.equals(entry) ? 0 : 1;
                 if (verbose) {
-                    out().println(line(entry));
+                    say(line(entry));
                 }
                 copy.add(kept);
                 count++;
             }
         }
-        out().println("EOF reached after " + count + " txns.");
-        out().println("Recovery file " + target + " has been written with " + repaired + " fixed CRC error(s)");
+        say("EOF reached after " + count + " txns.");
+        say("Recovery file " + target + " has been written with " + repaired + " fixed CRC error(s)");
         return 0;
     }
 
-    private LogRecords.Entry repaired(LogRecords.Entry entry) throws IOException, Abandoned {
+    private LogRecords.Entry repaired(LogRecords.Entry entry) {
         LogRecords.Entry right = new LogRecords.Entry(entry.computeChecksum(), entry.txn());
         if (yes) {
-            out().println("CRC FIXED - " + line(entry));
+            say("CRC FIXED - " + line(entry));
             return right;
         }
-        out().println("CRC ERROR - " + line(entry));
+        say("CRC ERROR - " + line(entry));
         return isAgreed() ? right : entry;
     }
 
-    private boolean isAgreed() throws IOException, Abandoned {
-        if (answers == null) {
-            answers = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-        }
+    private boolean isAgreed() {
         while (true) {
-            out().print("Would you like to fix it (Yes/No/Abort) ? ");
-            out().flush();
-            String answer = answers.readLine();
+            String answer = ask("Would you like to fix it (Yes/No/Abort) ? ");
             switch (answer == null ? "a" : answer.strip().toLowerCase(Locale.ROOT)) {
                 case "y", "yes" -> {
                     return true;
@@ -208,7 +177,7 @@ public final class LogCommand implements Callable<Integer> {
                 case "n", "no" -> {
                     return false;
                 }
-                case "a", "abort" -> throw new Abandoned();
+                case "a", "abort" -> throw new CommandException("Recovery aborted.", 0);
                 default -> {
                     // Ask again.
                 }
@@ -221,11 +190,11 @@ public final class LogCommand implements Callable<Integer> {
         try {
             last = Long.decode(String.valueOf(zxid));
         } catch (NumberFormatException ignored) {
-            return reportError(UNUSABLE, "Name the last txn to keep: --zxid 0x100000005");
+            return fail(INVALID, "Name the last txn to keep: --zxid 0x100000005");
         }
         Path target = file.resolveSibling(file.getFileName() + ".chopped" + last);
         if (Files.exists(target)) {
-            return reportError(UNUSABLE, target + " exists already.");
+            return fail(INVALID, target + " exists already.");
         }
         boolean found = false;
         try (LogCopy copy = LogCopy.create(target, records)) {
@@ -235,7 +204,7 @@ public final class LogCommand implements Callable<Integer> {
                 Files.delete(target);
             }
         }
-        return found ? 0 : reportError(1, "Failed to chop " + file.getFileName() + ": it has no txn " + zxid + ".");
+        return found ? 0 : fail(1, "Failed to chop " + file.getFileName() + ": it has no txn " + zxid + ".");
     }
 
     /// Does not read beyond the last txn: damage there may be the reason for the copy.

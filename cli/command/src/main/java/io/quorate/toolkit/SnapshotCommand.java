@@ -1,5 +1,7 @@
 package io.quorate.toolkit;
 
+import io.quorate.command.Ranking;
+import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
@@ -13,28 +15,20 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
+import java.util.Comparator;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Does what `zkSnapShotToolkit.sh` and `zkSnapshotRecursiveSummaryToolkit.sh` do, with their options and output.
 @Command(
         name = "snapshot",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the content of a snapshot, Quorate's or Apache's: each znode with its stat, the sessions, and the last txn.",
             "With --below it prints the number of znodes and bytes below each znode instead, with --largest the znodes"
                     + " with the most data."
         })
-public final class SnapshotCommand implements Callable<Integer> {
-    private static final int UNUSABLE = 2;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class SnapshotCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "A snapshot, such as data/version-2/snapshot.100000001.")
     private Path file = Path.of("");
 
@@ -44,38 +38,23 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Option(names = "-json", description = "Print the sizes as JSON for ncdu.")
     private boolean json;
 
-    @Option(
-            names = "--below",
-            paramLabel = "PATH",
-            defaultValue = "",
-            description = "Print subtree sizes, starting at this znode.")
+    @Option(names = "--below", paramLabel = "PATH", description = "Print subtree sizes, starting at this znode.")
     private String below = "";
 
-    @Option(
-            names = "--depth",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "With --below: number of levels; 0 for all (default).")
+    @Option(names = "--depth", paramLabel = "N", description = "With --below: number of levels; 0 for all (default).")
     private int depth;
 
-    @Option(
-            names = "--largest",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "Print only the N znodes with the most data.")
+    @Option(names = "--largest", paramLabel = "N", description = "Print only the N znodes with the most data.")
     private int largest;
 
     @Override
-    public Integer call() throws IOException {
-        PrintWriter out = TerminalWriter.ifTerminal(spec.commandLine().getOut());
-        PrintWriter err = spec.commandLine().getErr();
+    protected int run() throws IOException {
+        PrintWriter out = TerminalWriter.ifTerminal(out());
         if (data && json) {
-            err.println("Cannot specify both data dump (-d) and json mode (-json) in same call");
-            return UNUSABLE;
+            return fail(INVALID, "Cannot specify both data dump (-d) and json mode (-json) in same call");
         }
         if (!Files.isReadable(file)) {
-            err.println("File doesn't exist or not readable: " + file);
-            return UNUSABLE;
+            return fail(INVALID, "File doesn't exist or not readable: " + file);
         }
         TreeBuilder builder = new TreeBuilder();
         Zxid named;
@@ -84,28 +63,38 @@ public final class SnapshotCommand implements Callable<Integer> {
         } catch (MalformedException e) {
             OversizedRecord oversize =
                     OversizedRecord.inSnapshot(new RealDisk(), file, DataFileReader.MAX_RECORD_BYTES);
-            err.println(
+            return fail(
+                    1,
                     oversize == null
                             ? file + " is damaged: " + e.getMessage()
                             : oversize.description() + ": " + oversize.remedy() + ".");
-            return 1;
         }
         Tree tree = builder.build(named);
         DigestAt digest = builder.recordedDigest();
         if (!below.isEmpty()) {
             if (tree.find(below) == null) {
-                err.println("There is no znode " + below + " in " + file + ".");
-                return 1;
+                return fail(1, "There is no znode " + below + " in " + file + ".");
             }
             SubtreeSizes.of(tree, below).print(depth, out);
         } else if (largest > 0) {
-            LargestZnodes.print(tree, largest, out);
+            printLargest(tree, out);
         } else if (json) {
             SnapshotJson.print(tree, out);
         } else {
             new SnapshotText(out, data).print(tree, named, digest);
         }
-        out.flush();
         return 0;
+    }
+
+    private void printLargest(Tree tree, PrintWriter out) {
+        record Size(int bytes, String path) {}
+        var ranking =
+                new Ranking<>(Comparator.comparingInt(Size::bytes).reversed().thenComparing(Size::path), largest);
+        tree.znodes().forEachRemaining(znode -> {
+            byte[] content = znode.data();
+            ranking.add(
+                    new Size(content == null ? 0 : content.length, znode.path().isEmpty() ? "/" : znode.path()));
+        });
+        ranking.sorted().forEach(size -> out.println("%10d  %s".formatted(size.bytes(), size.path())));
     }
 }

@@ -14,16 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot as text, with the output of Apache's tool, but with children sorted by name.
-final class SnapshotText {
+record SnapshotText(PrintWriter out, boolean withData) {
     private static final String RULE = "----";
-
-    private final PrintWriter out;
-    private final boolean withData;
-
-    SnapshotText(PrintWriter out, boolean withData) {
-        this.out = out;
-        this.withData = withData;
-    }
 
     /// @param named the zxid in the name of the file
     void print(Tree tree, Zxid named, @Nullable DigestAt digest) {

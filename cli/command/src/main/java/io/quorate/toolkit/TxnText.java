@@ -7,17 +7,20 @@ import io.quorate.protocol.txn.SessionMove;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.shell.format.DataText;
 import java.nio.charset.StandardCharsets;
 import java.text.DateFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// A txn as one line of text, with the output of Apache's tool. It writes some fields in the text form of jute: a
 /// string after an apostrophe, a record in `s{}`, a list in `v{}`.
 final class TxnText {
     /// In front of the body of a txn.
     private static final int HEADER_BYTES = 32;
+
+    private static final Pattern ESCAPED = Pattern.compile("[\\x00\n\r,}%]");
 
     private TxnText() {}
 
@@ -43,7 +46,7 @@ final class TxnText {
         return switch (txn) {
             case Txn.Create create -> create(create);
             case Txn.SetData(var ignored, String path, byte[] data, int version) ->
-                path + "," + text(data) + "," + version;
+                path + "," + DataText.text(data) + "," + version;
             case Txn.Delete(var ignored, String path) -> jute(path);
             case Txn.SetAcl(String path, List<Acl> acl, int version) ->
                 jute(path) + ",v{"
@@ -65,7 +68,7 @@ final class TxnText {
 
     private static String create(Txn.Create create) {
         String acl = create.acl().stream().map(entry -> jute(entry) + "\n").collect(Collectors.joining(", ", "[", "]"));
-        String beginning = create.path() + "," + text(create.data()) + "," + acl;
+        String beginning = create.path() + "," + DataText.text(create.data()) + "," + acl;
         return switch (create.type()) {
             case CREATE_CONTAINER -> beginning + "," + create.parentCversion();
             case CREATE_TTL -> beginning + "," + create.parentCversion() + "," + create.ttlMillis();
@@ -79,31 +82,16 @@ final class TxnText {
         return new String(encoded, HEADER_BYTES, encoded.length - HEADER_BYTES, StandardCharsets.UTF_8);
     }
 
-    private static String text(byte @Nullable [] data) {
-        return data == null ? "" : new String(data, StandardCharsets.UTF_8);
-    }
-
     private static String jute(Acl entry) {
         return entry.permissions() + ",s{" + jute(entry.identity().scheme()) + ","
                 + jute(entry.identity().id()) + "}";
     }
 
     private static String jute(String text) {
-        StringBuilder escaped = new StringBuilder("'");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            escaped.append(
-                    switch (c) {
-                        case '\0' -> "%00";
-                        case '\n' -> "%0A";
-                        case '\r' -> "%0D";
-                        case ',' -> "%2C";
-                        case '}' -> "%7D";
-                        case '%' -> "%25";
-                        default -> String.valueOf(c);
-                    });
-        }
-        return escaped.toString();
+        return "'"
+                + ESCAPED.matcher(text)
+                        .replaceAll(
+                                found -> "%%%02X".formatted((int) found.group().charAt(0)));
     }
 
     private static String word(OpCode op) {

@@ -28,7 +28,7 @@ record Activity(@Nullable Reading from, Reading to) {
     }
 
     OptionalDouble requestsPerSecond() {
-        OptionalDouble more = more(server -> Replies.either(server, "packets_received", RECEIVED));
+        OptionalDouble more = more(server -> server.metric("packets_received", RECEIVED));
         return from == null || more.isEmpty() || to.nanos() <= from.nanos()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(more.getAsDouble() * TimeUnit.SECONDS.toNanos(1) / (to.nanos() - from.nanos()));

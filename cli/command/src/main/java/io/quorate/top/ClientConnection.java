@@ -1,6 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.probe.ConnectionLine;
+import io.quorate.probe.RunningServer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,6 @@ record ClientConnection(String address, Map<String, String> fields, OptionalDoub
     }
 
     OptionalDouble number(String field) {
-        return Replies.number(fields.getOrDefault(field, ""));
+        return RunningServer.number(fields.getOrDefault(field, ""));
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ConditionQuery;
 import io.quorate.probe.RunningServer;
+import io.quorate.shell.format.TimeText;
 import io.quorate.top.ObservedServer.Health;
 import java.time.LocalTime;
 import java.util.ArrayDeque;
@@ -160,7 +161,7 @@ final class Ensemble {
         }
         conditions(nanos).forEach(condition -> notices.add(condition.notice()));
         if (newLeader != null && nanos - newLeader.nanos() < NEW_LEADER_NOTICE_NANOS) {
-            String since = ClockTime.text(newLeader.time());
+            String since = TimeText.of(newLeader.time());
             notices.add(new Notice(Tone.WARNING, "NEW LEADER " + since + ": " + newLeader.text()));
         }
         if (notices.stream().allMatch(notice -> notice.tone() == Tone.PLAIN)) {

@@ -1,8 +1,11 @@
 package io.quorate.top;
 
+import io.quorate.command.PrintableText;
+import io.quorate.probe.RunningServer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -17,7 +20,7 @@ record HotPath(String path, double reads, double writes) {
         Map<String, HotPath> paths = new HashMap<>();
         replies.flatMap(String::lines).forEach(line -> {
             String[] parts = line.split("\t", 3);
-            OptionalDouble rate = parts.length == 3 ? Replies.number(parts[1]) : OptionalDouble.empty();
+            OptionalDouble rate = parts.length == 3 ? RunningServer.number(parts[1]) : OptionalDouble.empty();
             if (rate.isPresent()) {
                 boolean isRead = parts[0].equals("read");
                 paths.merge(
@@ -30,6 +33,10 @@ record HotPath(String path, double reads, double writes) {
                 .sorted(Comparator.comparingDouble((HotPath path) -> -path.reads - path.writes)
                         .thenComparing(HotPath::path))
                 .toList();
+    }
+
+    String line() {
+        return String.format(Locale.ROOT, "%,10.1f  %,10.1f  %s", reads, writes, PrintableText.of(path));
     }
 
     private HotPath and(HotPath other) {

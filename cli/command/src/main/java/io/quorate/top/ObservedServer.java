@@ -2,8 +2,8 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
-import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
+import io.quorate.shell.format.TimeText;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -153,15 +153,15 @@ final class ObservedServer {
 
     private String silentFor(long nanos) {
         Long since = silentNanos != null ? silentNanos : askedNanos;
-        return Durations.text(TimeUnit.NANOSECONDS.toMillis(since == null ? 0 : nanos - since));
+        return TimeText.duration(TimeUnit.NANOSECONDS.toMillis(since == null ? 0 : nanos - since));
     }
 
     private static String notServing(RunningServer server) {
         if (!server.allows("srvr")) {
             return "srvr is not in its 4lw.commands.whitelist";
         }
-        String reply = server.answers().getOrDefault("srvr", "").strip();
-        return reply.isEmpty() || FourLetterWord.isNotServing(reply)
+        String reply = server.reply("srvr").strip();
+        return reply.isEmpty() || server.isLooking()
                 ? "serves no clients: it has no leader"
                 : "not a reply to srvr: " + cut(reply);
     }
@@ -200,9 +200,7 @@ final class ObservedServer {
 
     OptionalDouble waitingRequests(long nanos) {
         Reading now = current(nanos);
-        return now == null
-                ? OptionalDouble.empty()
-                : Replies.either(now.server(), "outstanding_requests", "Outstanding: ");
+        return now == null ? OptionalDouble.empty() : now.server().metric("outstanding_requests", "Outstanding: ");
     }
 
     /// The number of requests in flight at which a server stops reading from its clients.
@@ -211,9 +209,7 @@ final class ObservedServer {
             return REQUESTS_IN_FLIGHT;
         }
         int others = (int) last.server().metric("quorum_size").orElse(1) - 1;
-        int all = last.server().version().orElse("").contains("quorate")
-                ? REQUESTS_IN_FLIGHT
-                : REQUESTS_IN_FLIGHT_OF_APACHE;
+        int all = last.server().isQuorate() ? REQUESTS_IN_FLIGHT : REQUESTS_IN_FLIGHT_OF_APACHE;
         return all / Math.max(1, others);
     }
 

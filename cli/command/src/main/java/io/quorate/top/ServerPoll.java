@@ -49,7 +49,7 @@ final class ServerPoll implements AutoCloseable {
                 .distinct()
                 .map(address -> new Poller(address, listener))
                 .toList();
-        askers.forEach(Poller::start);
+        askers.forEach(asker -> asker.thread.start());
     }
 
     void follow(PollPlan next) {
@@ -80,10 +80,6 @@ final class ServerPoll implements AutoCloseable {
             this.address = address;
             this.listener = listener;
             thread = Thread.ofPlatform().daemon().name("ask " + address).unstarted(this::run);
-        }
-
-        void start() {
-            thread.start();
         }
 
         private void run() {
@@ -118,12 +114,9 @@ final class ServerPoll implements AutoCloseable {
         private boolean askState() throws InterruptedException {
             listener.asked(address, startedNanos);
             RunningServer server = RunningServer.askBriefly(address, probe, TIMEOUT_MILLIS);
-            isQuorate = server.version().orElse("").contains("quorate");
+            isQuorate = server.isQuorate();
             if (server.isServing()) {
-                Reply reply = ask("mntr");
-                if (reply.text() != null) {
-                    server = server.with("mntr", reply.text());
-                }
+                server = server.askAlso("mntr", probe, TIMEOUT_MILLIS);
             }
             long repliedNanos = System.nanoTime();
             listener.replied(conditions.ask(server), repliedNanos);
@@ -146,27 +139,17 @@ final class ServerPoll implements AutoCloseable {
         }
 
         private void askDetail(String word) throws InterruptedException {
-            Reply reply = ask(word);
-            if (!reply.failed()) {
-                listener.replied(address, word, reply.text(), System.nanoTime());
-            }
-            if (word.equals("cons") && reply.text() == null && !reply.failed()) {
-                // `stat` has fewer fields than `cons`, but is allowed more often.
-                askDetail("stat");
-            }
-        }
-
-        private Reply ask(String word) {
             try {
                 String text = probe.ask(address, word, TIMEOUT_MILLIS);
-                return new Reply(FourLetterWord.isNotAllowed(text) ? null : text, false);
+                boolean refused = FourLetterWord.isNotAllowed(text);
+                listener.replied(address, word, refused ? null : text, System.nanoTime());
+                if (refused && word.equals("cons")) {
+                    // `stat` has fewer fields than `cons`, but is allowed more often.
+                    askDetail("stat");
+                }
             } catch (IOException ignored) {
                 // The next round shows whether the server still replies.
-                return new Reply(null, true);
             }
         }
     }
-
-    /// @param text null if the word is refused or the server has not replied
-    private record Reply(@Nullable String text, boolean failed) {}
 }

@@ -2,6 +2,7 @@ package io.quorate.top;
 
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
+import io.quorate.shell.format.TimeText;
 import io.quorate.top.Table.Column;
 import io.quorate.top.Table.Row;
 import java.util.List;
@@ -57,7 +58,7 @@ final class ServerRows {
                 Ensemble.isFull(observed, nanos) ? queue.in(Tone.ALERT) : queue,
                 clients(server),
                 Cell.count(server.metric("global_sessions")),
-                Cell.count(Replies.either(server, "znode_count", "Node count: ")),
+                Cell.count(server.metric("znode_count", "Node count: ")),
                 Cell.count(server.metric("watch_count")),
                 uptime(server),
                 Cell.of("0x" + Long.toHexString(observed.zxid())),
@@ -94,14 +95,14 @@ final class ServerRows {
 
     /// Excludes the connection of `quorate top` itself.
     static Cell clients(RunningServer server) {
-        OptionalDouble open = Replies.either(server, "num_alive_connections", "Connections: ");
+        OptionalDouble open = server.metric("num_alive_connections", "Connections: ");
         return open.isPresent() ? Cell.count(Math.max(0, open.getAsDouble() - 1)) : Cell.UNKNOWN;
     }
 
     static Cell uptime(RunningServer server) {
         OptionalDouble millis = server.metric("uptime");
         return millis.isPresent()
-                ? new Cell(Durations.text((long) millis.getAsDouble()), millis.getAsDouble(), Tone.PLAIN)
+                ? new Cell(TimeText.duration((long) millis.getAsDouble()), millis.getAsDouble(), Tone.PLAIN)
                 : Cell.UNKNOWN;
     }
 }

@@ -38,7 +38,7 @@ final class ServerSummary {
                 "zxid 0x" + Long.toHexString(observed.zxid()) + ", behind "
                         + ServerRows.behind(observed.zxid(), ensemble.highestZxid(nanos))
                                 .text()
-                        + ", " + count(Replies.either(server, "znode_count", "Node count: ")) + " znodes with "
+                        + ", " + count(server.metric("znode_count", "Node count: ")) + " znodes with "
                         + size(server.metric("approximate_data_size")));
         facts.add(
                 "requests",
@@ -95,8 +95,8 @@ final class ServerSummary {
         return observed.text("envi")
                 .lines()
                 .filter(line -> line.contains(name))
-                .map(line ->
-                        Replies.number(line.substring(line.indexOf('=') + 1).replace("MB", "")))
+                .map(line -> RunningServer.number(
+                        line.substring(line.indexOf('=') + 1).replace("MB", "")))
                 .findFirst()
                 .orElse(OptionalDouble.empty());
     }

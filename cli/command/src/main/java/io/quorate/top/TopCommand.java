@@ -2,29 +2,25 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
-import io.quorate.command.CommandException;
 import io.quorate.command.ConditionQuery;
 import io.quorate.command.ServerOption;
+import io.quorate.command.Subcommand;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
+import io.quorate.shell.format.TimeText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// Shows the activity of a running ensemble: at a terminal until the user quits, otherwise as plain lines.
 @Command(
         name = "top",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows the activity of a running ensemble: roles, requests, latencies and lag of each server, its clients and"
                     + " sessions, and the busiest paths. Press ? for the keys.",
@@ -32,10 +28,7 @@ import picocli.CommandLine.Spec;
             "The servers must allow mntr for most numbers; hotp for paths; cons, dump, wchc and envi for details"
                     + " (4lw.commands.whitelist)."
         })
-public final class TopCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+public final class TopCommand extends Subcommand {
     @Mixin
     private ServerOption servers = new ServerOption();
 
@@ -57,16 +50,10 @@ public final class TopCommand implements Callable<Integer> {
     private int count;
 
     @Override
-    public Integer call() throws InterruptedException {
-        List<ServerAddress> addresses;
-        Probe probe;
-        try {
-            addresses = servers.addresses();
-            probe = client.read().probe();
-        } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.sentence());
-            return 2;
-        }
+    protected int run() throws InterruptedException {
+        blameArguments(true);
+        List<ServerAddress> addresses = servers.addresses();
+        Probe probe = client.read().probe();
         int delay = Math.max(1, delaySeconds);
         if (count <= 0 && Boolean.getBoolean("quorate.terminal") && Boolean.getBoolean("quorate.keyboard")) {
             try {
@@ -96,13 +83,11 @@ public final class TopCommand implements Callable<Integer> {
     }
 
     private void print(EnsembleSample now, @Nullable EnsembleSample before) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(ClockTime.text(LocalTime.now(ZoneId.systemDefault())));
-        now.lines(before).forEach(out::println);
-        HotPathTable.lines(now.servers()).forEach(out::println);
-        RunningServer.refusals(now.servers()).forEach(out::println);
-        SharedCondition.of(now.servers()).forEach(condition -> out.println(condition.line()));
-        out.println();
-        out.flush();
+        say(TimeText.of(LocalTime.now(ZoneId.systemDefault())));
+        now.lines(before).forEach(this::say);
+        now.pathLines().forEach(this::say);
+        RunningServer.refusals(now.servers()).forEach(this::say);
+        SharedCondition.of(now.servers()).forEach(condition -> say(condition.line()));
+        say("");
     }
 }

@@ -2,6 +2,8 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.PrintableText;
+import io.quorate.probe.RunningServer;
+import io.quorate.shell.format.TimeText;
 import io.quorate.top.Table.Column;
 import io.quorate.top.Table.Row;
 import java.time.LocalTime;
@@ -116,7 +118,7 @@ final class TopScreen {
     }
 
     private void delay(String text) {
-        int seconds = (int) Replies.number(text).orElse(0);
+        int seconds = (int) RunningServer.number(text).orElse(0);
         if (seconds > 0) {
             delaySeconds = Math.min(seconds, MAX_DELAY_SECONDS);
         }
@@ -167,7 +169,7 @@ final class TopScreen {
     private Table events() {
         List<Row> rows = new ArrayList<>();
         for (Ensemble.Event event : ensemble.events()) {
-            String time = ClockTime.text(event.time());
+            String time = TimeText.of(event.time());
             rows.add(new Row(event.nanos() + event.text(), List.of(Cell.of(time), Cell.of(event.text()))));
         }
         return new Table(List.of(Column.text("time", 0), Column.flexible("event")), rows, "");
@@ -218,8 +220,8 @@ final class TopScreen {
             case CONDITIONS -> "conditions";
             case HELP -> "keys";
         };
-        return "quorate top  " + ClockTime.text(time) + "  " + (paused ? "PAUSED" : "every " + delaySeconds + " s")
-                + "  " + title + filter;
+        return "quorate top  " + TimeText.of(time) + "  " + (paused ? "PAUSED" : "every " + delaySeconds + " s") + "  "
+                + title + filter;
     }
 
     private String totals(long now) {

@@ -4,6 +4,7 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.LocalFiles;
 import io.quorate.command.ServerList;
 import io.quorate.command.ThreeServers;
 import io.quorate.model.Zxid;
@@ -205,8 +206,8 @@ final class BackupOfEnsembleTest {
             Instant undone = Instant.ofEpochMilli(create(servers, "/lost").getCtime());
             servers.stop();
             for (int id : ThreeServers.IDS) {
-                RestoreTarget.deleteAll(servers.data(id).resolve("version-2"));
-                RestoreTarget.deleteAll(servers.log(id));
+                LocalFiles.deleteAll(servers.data(id).resolve("version-2"));
+                LocalFiles.deleteAll(servers.log(id));
                 String _ =
                         Tool.restore(archive(), "--config", servers.config(id)).succeeded();
             }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class ServerListTest {
     @Test
-    void readsConnectStrings() throws CommandException {
+    void readsConnectStrings() {
         assertThat(ServerList.parse("a:2182, b ,[::1]:2183,[::2],::3/app"))
                 .containsExactly(
                         new ServerAddress("a", 2182),

@@ -73,7 +73,7 @@ final class HeapFindingsTest {
     void theDataOfAServerThatDoesNotRunAreComparedWithItsFlags(@TempDir Path directory) throws Exception {
         var server = new ServerFiles(directory.resolve("data")).txns(1, 1, 20);
         Path config = Files.writeString(
-                directory.resolve("zoo.cfg"), "dataDir=" + server.data + "\nclientPort=2181\ntickTime=2000\n");
+                directory.resolve("zoo.cfg"), "dataDir=" + server.data + "\nclientPort=0\ntickTime=2000\n");
         Path flags = Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=30\n");
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .anySatisfy(line -> assertThat(line)

@@ -3,7 +3,6 @@ package io.quorate.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.command.CommandException;
 import io.quorate.model.SessionId;
 import io.quorate.probe.RunningServer;
 import io.quorate.zab.quorum.ConfigLines;
@@ -35,7 +34,7 @@ final class StopCheckTest {
         return new Contact(server, SessionId.NONE, null, "");
     }
 
-    private static StopCheck check(String name, Contact... contacts) throws CommandException {
+    private static StopCheck check(String name, Contact... contacts) {
         return StopCheck.of(EnsembleSurvey.of(List.of(contacts)), ServerName.parse(name));
     }
 

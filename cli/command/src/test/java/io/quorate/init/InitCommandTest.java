@@ -6,6 +6,7 @@ import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandRun;
+import io.quorate.command.LocalFiles;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Identity;
 import java.io.IOException;
@@ -80,7 +81,7 @@ final class InitCommandTest {
     @Test
     void aNewHostGetsTheNextIdAndTheSettingsOfTheFirstRun() throws Exception {
         init("--port-offset 10 --data-dir /srv/{host}/ zk1 zk2 zk3").succeeded();
-        PrivateFiles.deleteAll(root().resolve("hosts/zk1"));
+        LocalFiles.deleteAll(root().resolve("hosts/zk1"));
 
         assertThat(init("--add-host zk4").succeeded()).contains("reconfig -add 'server.4=zk4:2898:3898;2191'");
         assertThat(Files.readAllLines(zooCfg("zk4")))

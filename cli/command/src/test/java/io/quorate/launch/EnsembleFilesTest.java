@@ -19,7 +19,7 @@ final class EnsembleFilesTest {
         return new EnsembleFiles(temporary.resolve("data"));
     }
 
-    private LocalEnsemble up(Optional<Integer> servers, Optional<Integer> port) throws CommandException {
+    private LocalEnsemble up(Optional<Integer> servers, Optional<Integer> port) {
         EnsembleFiles files = files();
         LocalEnsemble ensemble = files.choose(servers, port);
         files.checkWritable(ensemble);
@@ -28,7 +28,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void threeServersOnTheUsualPortsUnlessTold() throws CommandException, IOException {
+    void threeServersOnTheUsualPortsUnlessTold() throws IOException {
         LocalEnsemble ensemble = up(Optional.empty(), Optional.empty());
 
         assertThat(ensemble.connectString()).isEqualTo("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
@@ -44,7 +44,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void oneServerNeedsNoListOfServers() throws CommandException, IOException {
+    void oneServerNeedsNoListOfServers() throws IOException {
         up(Optional.of(1), Optional.empty());
 
         assertThat(Files.readString(temporary.resolve("data/server-1/zoo.cfg"))).doesNotContain("server.1");
@@ -52,7 +52,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void choosingWritesNothing() throws CommandException {
+    void choosingWritesNothing() {
         LocalEnsemble ensemble = files().choose(Optional.empty(), Optional.empty());
         files().checkWritable(ensemble);
 
@@ -60,7 +60,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void whatIsThereIsUsedAgain() throws CommandException, IOException {
+    void whatIsThereIsUsedAgain() throws IOException {
         up(Optional.of(5), Optional.of(4000));
         Path config = temporary.resolve("data/server-1/zoo.cfg");
         Files.writeString(config, Files.readString(config).replace("tickTime=2000", "# mine\ntickTime=500"));
@@ -73,7 +73,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void anEnsembleMovesToOtherPortsAndKeepsTheRest() throws CommandException, IOException {
+    void anEnsembleMovesToOtherPortsAndKeepsTheRest() throws IOException {
         up(Optional.of(3), Optional.empty());
         Path config = temporary.resolve("data/server-1/zoo.cfg");
         Files.writeString(config, Files.readString(config).replace(":3883", ":3883:observer"));
@@ -88,7 +88,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void theConsoleMayChangeZnodesUnlessTheUserDecidedOtherwise() throws CommandException, IOException {
+    void theConsoleMayChangeZnodesUnlessTheUserDecidedOtherwise() throws IOException {
         up(Optional.of(3), Optional.empty());
         Path first = temporary.resolve("data/server-1/zoo.cfg");
         Path second = temporary.resolve("data/server-2/zoo.cfg");
@@ -109,7 +109,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void theConsoleIsWhereTheConfigurationSays() throws CommandException, IOException {
+    void theConsoleIsWhereTheConfigurationSays() throws IOException {
         up(Optional.of(1), Optional.empty());
         Path config = temporary.resolve("data/server-1/zoo.cfg");
         Files.writeString(config, Files.readString(config).replace("admin.serverPort=8081", "admin.serverPort=9000"));
@@ -122,7 +122,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void aMovedDirectoryIsFollowed() throws CommandException, IOException {
+    void aMovedDirectoryIsFollowed() throws IOException {
         up(Optional.of(3), Optional.empty());
         Path moved = Files.move(temporary.resolve("data"), temporary.resolve("with blanks and \\"));
 
@@ -134,7 +134,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void theNumberOfServersDoesNotChangeByARestart() throws CommandException {
+    void theNumberOfServersDoesNotChangeByARestart() {
         up(Optional.of(3), Optional.empty());
 
         assertThatThrownBy(() -> up(Optional.of(5), Optional.empty()))
@@ -143,7 +143,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void aFileInTheWayIsNamed() throws IOException, CommandException {
+    void aFileInTheWayIsNamed() throws IOException {
         Files.writeString(temporary.resolve("data"), "not a directory");
         LocalEnsemble ensemble = files().choose(Optional.empty(), Optional.empty());
 
@@ -153,7 +153,7 @@ final class EnsembleFilesTest {
     }
 
     @Test
-    void brokenConfigurationsAreNamedWithTheirPlace() throws CommandException, IOException {
+    void brokenConfigurationsAreNamedWithTheirPlace() throws IOException {
         up(Optional.of(3), Optional.empty());
         Path config = temporary.resolve("data/server-2/zoo.cfg");
         Files.writeString(config, "clientPort=none\n");

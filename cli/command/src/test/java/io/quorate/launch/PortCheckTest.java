@@ -47,7 +47,7 @@ final class PortCheckTest {
     }
 
     @Test
-    void aProposedPortIsAccepted() throws IOException, CommandException {
+    void aProposedPortIsAccepted() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.ofLiteral(LocalServer.HOST))) {
             LocalEnsemble ensemble = new LocalEnsemble(
                     Path.of("data"),
@@ -73,7 +73,7 @@ final class PortCheckTest {
     }
 
     @Test
-    void aFreePortIsLeftFree() throws IOException, CommandException {
+    void aFreePortIsLeftFree() throws IOException {
         int port;
         try (var taken = new ServerSocket(0, 1, InetAddress.ofLiteral(LocalServer.HOST))) {
             port = taken.getLocalPort();

@@ -38,7 +38,7 @@ final class MachineCheckTest {
                         ""))
                 .toList();
         Findings findings = new Findings();
-        MachineCheck.examine(read, Direction.TO_QUORATE, new EnsembleStatus(read.servers(), running), findings);
+        new MachineCheck(read, Direction.TO_QUORATE, new EnsembleStatus(read.servers(), running), findings).examine();
         return String.join(" ", FindingsReport.lines(findings)).replaceAll("\\s+", " ");
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ final class MigrationPlanTest {
     @TempDir
     Path temporary = Path.of("");
 
-    private MigrationPlan plan(String text) throws IOException, CommandException {
+    private MigrationPlan plan(String text) throws IOException {
         return MigrationPlan.read(Files.writeString(temporary.resolve("plan"), text));
     }
 

@@ -21,7 +21,7 @@ record Outcome(String out, String err, int exitCode) {
     }
 
     static Outcome of(ShellStyle style, String... arguments) throws IOException, InterruptedException {
-        return capture((out, err) -> ShellMain.run(arguments, style, out, err));
+        return capture((out, err) -> ShellMain.run(arguments, style, false, out, err));
     }
 
     /// Runs `quorate shell` with this server.

@@ -8,6 +8,7 @@ import io.quorate.client.ConnectionState;
 import io.quorate.client.CreateMode;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.model.Acl;
+import io.quorate.shell.commands.Commands;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
@@ -104,7 +105,9 @@ final class QuorateShellTest {
                 .isEqualTo("Unknown option --sever. Did you mean `--server`? --help lists all options.\n");
         assertThat(Outcome.of(ShellStyle.QUORATE, "--help").out())
                 .contains("QUORATE_SERVER", "QUORATE_AUTH", "\nRead\n")
-                .doesNotContain("Others")
+                .contains(Commands.all(ShellStyle.QUORATE).stream()
+                        .map(command -> "\n  " + command.name() + " ")
+                        .toList())
                 .doesNotContainPattern(".{81}");
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 
 /// How a visitor gets a session on a server that requires authentication. The console must not bypass that
 /// requirement, and a browser can supply only a password and the token.
-final class Admission {
+record Admission(ServerConfig config) {
     enum Way {
         /// As any client, with `addauth digest` if the visitor has signed in.
         DIGEST,
@@ -24,18 +24,11 @@ final class Admission {
         SUPER_USER
     }
 
-    private final ServerConfig config;
-    private final AuthSettings auth;
-
-    Admission(ServerConfig config) {
-        this.config = config;
-        this.auth = config.auth();
-    }
-
     /// @param identities of the visitor: by address, and by the scheme `digest` if signed in
     /// @param plainPort whether the server has a port for clients without TLS
     /// @throws HttpErrorException with what the visitor has to do
     Way of(List<Identity> identities, boolean signedIn, boolean plainPort) throws HttpErrorException {
+        AuthSettings auth = config.auth();
         // The token stands in for a client certificate.
         boolean reachable =
                 plainPort || !requiresCertificate() || config.admin().token() != null;

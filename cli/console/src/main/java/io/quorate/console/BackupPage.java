@@ -17,14 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The snapshots and log files of a server, and the command for a backup.
-final class BackupPage {
+record BackupPage(ServerConfig config) {
     private static final int MAX_FILES = 100;
-
-    private final ServerConfig config;
-
-    BackupPage(ServerConfig config) {
-        this.config = config;
-    }
 
     Fields fields() throws IOException {
         Path file = config.file();

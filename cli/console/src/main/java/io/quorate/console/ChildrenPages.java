@@ -109,19 +109,12 @@ record ChildrenPages(Client client) {
                 .toList();
         List<Child> children = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            try {
-                Optional<Stat> stat = Client.await(stats.get(i));
-                if (stat.isPresent()) {
-                    children.add(new Child(
-                            names.get(i), stat.get().numChildren(), stat.get().ephemeralOwner() != 0));
-                }
-            } catch (RequestException e) {
-                if (!e.is(Failure.NO_AUTH)) {
-                    throw e;
-                }
-                // The visitor may see its name.
-                children.add(new Child(names.get(i), 0, false));
-            }
+            String name = names.get(i);
+            Calls.awaitUnless(Failure.NO_AUTH, stats.get(i))
+                    .map(found -> found.map(stat -> new Child(name, stat.numChildren(), stat.ephemeralOwner() != 0)))
+                    // Without the permission, the visitor may still see its name.
+                    .orElse(Optional.of(new Child(name, 0, false)))
+                    .ifPresent(children::add);
         }
         return children;
     }

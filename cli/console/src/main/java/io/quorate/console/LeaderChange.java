@@ -14,18 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes another server the leader, for a visitor who has all permissions on the root, as the HTTP command requires.
-final class LeaderChange {
+record LeaderChange(LiveServerStats stats, AuthSettings auth, VisitorSessions visitors) {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderChange.class);
-
-    private final LiveServerStats stats;
-    private final AuthSettings auth;
-    private final VisitorSessions visitors;
-
-    LeaderChange(LiveServerStats stats, AuthSettings auth, VisitorSessions visitors) {
-        this.stats = stats;
-        this.auth = auth;
-        this.visitors = visitors;
-    }
 
     /// Returns when the server leads.
     Fields answer(WebRequest request) throws HttpErrorException, InterruptedException {

@@ -15,17 +15,7 @@ import java.util.List;
 
 /// Checks whether any ACL contains this user with this password. The `digest` scheme itself accepts any
 /// password; a wrong one just grants no access.
-final class PasswordCheck {
-    private final ServerStats stats;
-    private final AuthSettings settings;
-    private final VisitorSessions sessions;
-
-    PasswordCheck(ServerStats stats, AuthSettings settings, VisitorSessions sessions) {
-        this.sessions = sessions;
-        this.stats = stats;
-        this.settings = settings;
-    }
-
+record PasswordCheck(ServerStats stats, AuthSettings settings, VisitorSessions sessions) {
     /// @return `known`: `yes`, `unknown`, or `other password` if ACLs contain the user with other passwords only
     Fields check(WebRequest request) throws HttpErrorException, InterruptedException {
         String credentials = Visitor.credentials(request);

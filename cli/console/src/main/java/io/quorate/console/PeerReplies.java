@@ -126,8 +126,7 @@ final class PeerReplies {
 
     /// A server that does not serve gives no version, so it is asked in any case.
     private static @Nullable List<Condition> conditionsOf(RunningServer server, Probe probe, Peer peer) {
-        boolean isApache =
-                server.version().filter(version -> !version.contains("quorate")).isPresent();
+        boolean isApache = server.version().isPresent() && !server.isQuorate();
         if (!server.answersAtAll() || isApache || System.nanoTime() - peer.conditionsDueNanos < 0) {
             return null;
         }
@@ -149,18 +148,13 @@ final class PeerReplies {
 
     /// Apache's servers log a warning when they are asked for `hash`.
     private static RunningServer withDigests(RunningServer server, Probe probe, Peer peer) {
-        if (server.version().filter(version -> version.contains("quorate")).isEmpty()) {
+        if (!server.isQuorate()) {
             return server;
         }
         long now = System.nanoTime();
         if (peer.digests == null || now - peer.digestsNanos > DIGESTS_NANOS) {
             peer.digestsNanos = now;
-            try {
-                // If the word is not allowed, the reply contains no digests.
-                peer.digests = probe.ask(server.address(), "hash", TIMEOUT_MILLIS);
-            } catch (IOException ignored) {
-                peer.digests = "";
-            }
+            peer.digests = server.askAlso("hash", probe, TIMEOUT_MILLIS).reply("hash");
         }
         return server.with("hash", peer.digests);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The sessions of the ensemble with their ephemeral znodes, and with connection and watches if the client is
 /// connected to this server.
-final class SessionsPage {
+record SessionsPage(ServerStats stats) {
     /// A longer page would be slow and too long to read.
     private static final int MAX_ROWS = 100;
 
@@ -26,12 +26,6 @@ final class SessionsPage {
 
     /// The server that opened a session has its id in the first byte.
     private static final int SERVER_SHIFT = 56;
-
-    private final ServerStats stats;
-
-    SessionsPage(ServerStats stats) {
-        this.stats = stats;
-    }
 
     /// Lists sessions, or closes the one that `close` names.
     Fields answer(WebRequest request) throws HttpErrorException {

@@ -6,10 +6,9 @@ import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
-import io.quorate.client.RequestException;
 import io.quorate.model.Identity;
-import io.quorate.model.Stat;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.subtree.Calls;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
 import io.quorate.subtree.ZnodeCopy;
@@ -19,8 +18,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The requests of the znode page.
@@ -35,11 +35,16 @@ final class ZnodeRoutes implements AutoCloseable {
     /// The size of a request without its data, assuming a path of typical length.
     private static final int REQUEST_BYTES = 1024;
 
+    private static final int TURN_TIMEOUT_SECONDS = 30;
+
     private final ServerStats stats;
     private final ServerConfig config;
     private final VisitorSessions sessions;
     private final HistoryPage history;
-    private final SubtreeLock turn = new SubtreeLock();
+
+    /// One request at a time holds a subtree in memory, so that {@link SubtreeBudget} bounds all of
+    /// them together.
+    private final Semaphore turn = new Semaphore(1, true);
 
     ZnodeRoutes(ServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;
@@ -99,7 +104,7 @@ final class ZnodeRoutes implements AutoCloseable {
         String path = request.parameters().getOrDefault("path", "/");
         Client client = visitor(request).client();
         List<ZnodeCopy> znodes;
-        turn.acquire();
+        awaitTurn();
         try {
             znodes = new Subtree(client, path).copies();
         } catch (Throwable failure) {
@@ -136,13 +141,20 @@ final class ZnodeRoutes implements AutoCloseable {
         };
     }
 
+    private void awaitTurn() throws InterruptedException, HttpErrorException {
+        if (!turn.tryAcquire(TURN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            String sentence = "The console is busy with another import, export, copy or deletion. Try again later.";
+            throw new HttpErrorException(503, "BUSY", sentence, new Fields());
+        }
+    }
+
     private @Nullable Fields writeInTurn(String route, Visitor visitor, String path, WebRequest request)
             throws IOException, InterruptedException, HttpErrorException {
         if (!SUBTREES.contains(route)
                 && !Boolean.parseBoolean(request.parameters().get("below"))) {
             return write(route, visitor, path, request);
         }
-        turn.acquire();
+        awaitTurn();
         try {
             return write(route, visitor, path, request);
         } finally {
@@ -196,15 +208,11 @@ final class ZnodeRoutes implements AutoCloseable {
             throws InterruptedException, HttpErrorException {
         Fields fields = new Fields();
         if (!path.isEmpty()) {
-            try {
-                Optional<Stat> stat = Client.await(client.exists(path, false));
-                fields.with("stat", stat.map(ZnodePages::stat).orElse(null));
-            } catch (RequestException e) {
-                if (!e.is(Failure.NO_AUTH)) {
-                    throw e;
-                }
-                fields.with("denied", true);
-            }
+            Calls.awaitUnless(Failure.NO_AUTH, client.exists(path, false))
+                    .ifPresentOrElse(
+                            stat -> fields.with(
+                                    "stat", stat.map(ZnodePages::stat).orElse(null)),
+                            () -> fields.with("denied", true));
         }
         return fields.with(
                 "lists", new ChildrenPages(client).changed(lists.lines().toList()));

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Checks that a server would start with a zoo.cfg, and that its settings are not risky.
-public final class ConfigurationCheck {
+public record ConfigurationCheck(ConfiguredServer configured, Findings.Place config) {
     private static final long SMALL_TICK_MILLIS = 200;
     private static final long SHORT_SYNC_MILLIS = 2_000;
     private static final long SHORT_INIT_MILLIS = 5_000;
@@ -22,43 +22,32 @@ public final class ConfigurationCheck {
     /// Words that are expensive for a server, or reveal watches and addresses of clients.
     private static final Set<String> COSTLY_WORDS = Set.of("*", "wchc", "wchp", "cons", "dump", "crst", "srst", "stmk");
 
-    private final ConfiguredServer configured;
-    private final Findings findings;
-
-    private ConfigurationCheck(ConfiguredServer configured, Findings findings) {
-        this.configured = configured;
-        this.findings = findings;
-    }
-
-    public static void check(ConfiguredServer configured, Findings findings) {
+    public void check() {
         if (configured.file() == null) {
             return;
         }
-        ConfigurationCheck settings = new ConfigurationCheck(configured, findings);
-        settings.asTheServerSees();
+        asTheServerSees();
         if (!configured.entries().isEmpty()) {
-            settings.safety();
-            settings.access();
-            settings.times();
-            settings.limits();
-            settings.membership();
+            safety();
+            access();
+            times();
+            limits();
+            membership();
         }
     }
 
     private void asTheServerSees() {
         configured
                 .configError()
-                .ifPresent(sentence -> findings.error(
-                        configured.name(),
-                        "A server would not start: " + sentence + ".",
-                        "Correct it and check again."));
+                .ifPresent(sentence ->
+                        config.error("A server would not start: " + sentence + ".", "Correct it and check again."));
         if (configured.jaasAssumed()) {
-            findings.note(configured.name(), ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
+            config.note(ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
         }
         configured.warnings().forEach((warning, kind) -> {
             switch (kind) {
-                case GENERAL -> findings.warning(configured.name(), warning, "");
-                case HARMLESS -> findings.note(configured.name(), warning, "");
+                case GENERAL -> config.warning(warning, "");
+                case HARMLESS -> config.note(warning, "");
                 case EVEN_VOTERS -> {
                     // The check of the server list reports this, with a remedy.
                 }
@@ -69,33 +58,28 @@ public final class ConfigurationCheck {
     private void safety() {
         if (configured.config() == null
                 && configured.setting("forceSync", "yes").equals("no")) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "forceSync=no: acknowledged writes may be lost in a power failure.",
                     "Remove it; a disk of its own for dataLogDir makes flushes fast.");
         }
-        if (configured.setting("snapshot.trust.empty", "false").equalsIgnoreCase("true")) {
-            findings.warning(
-                    configured.name(),
+        if (configured.sets("snapshot.trust.empty", "true")) {
+            config.warning(
                     "snapshot.trust.empty=true: if the snapshots get lost, the server begins without them and without"
                             + " a word. It is meant for one start after an upgrade from 3.4.",
                     "Remove it.");
         }
-        if (configured.setting("digest.enabled", "true").equalsIgnoreCase("false")) {
-            findings.note(
-                    configured.name(),
+        if (configured.sets("digest.enabled", "false")) {
+            config.note(
                     "digest.enabled=false: nobody would notice that the trees of two servers have come to differ.",
                     "Remove it on all servers.");
         }
-        if (configured.setting("closeSessionTxn.enabled", "true").equalsIgnoreCase("false")) {
-            findings.note(
-                    configured.name(),
+        if (configured.sets("closeSessionTxn.enabled", "false")) {
+            config.note(
                     "closeSessionTxn.enabled=false: servers may differ in which ephemerals went with a session.",
                     "Remove it, unless a server of a release before 3.6 is in the ensemble.");
         }
         if (configured.number("snapCount", 100_000) < FEW_TXNS) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "snapCount=" + configured.setting("snapCount", "")
                             + ": a snapshot of everything is written every few txns.",
                     "Leave it at 100000, or choose at least " + FEW_TXNS + ".");
@@ -105,12 +89,10 @@ public final class ConfigurationCheck {
     private void access() {
         boolean skipsAcl = configured.setting("skipACL", "no").equals("yes");
         if (skipsAcl && configured.config() == null) {
-            findings.warning(
-                    configured.name(), "skipACL=yes: every client may read and change every znode.", "Remove it.");
+            config.warning("skipACL=yes: every client may read and change every znode.", "Remove it.");
         }
-        if (skipsAcl && configured.setting("reconfigEnabled", "false").equalsIgnoreCase("true")) {
-            findings.error(
-                    configured.name(),
+        if (skipsAcl && configured.sets("reconfigEnabled", "true")) {
+            config.error(
                     "reconfigEnabled=true with skipACL=yes: every client may remove servers from the ensemble.",
                     "Remove one of them.");
         }
@@ -118,22 +100,19 @@ public final class ConfigurationCheck {
                 .filter(COSTLY_WORDS::contains)
                 .toList();
         if (!words.isEmpty()) {
-            findings.note(
-                    configured.name(),
+            config.note(
                     "4lw.commands.whitelist holds " + String.join(", ", words)
                             + ": whoever reaches the client port may ask for costly lists and reset counters.",
                     "List what your monitoring asks, such as srvr,ruok,mntr,conf.");
         }
         if (configured.number("maxClientCnxns", 60) == 0) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "maxClientCnxns=0: one client in a loop can take all connections.",
                     "Choose a limit for each address, or maxCnxns for all of them together.");
         }
-        if (configured.setting("admin.enableServer", "").equalsIgnoreCase("true")
+        if (configured.sets("admin.enableServer", "true")
                 && configured.setting("admin.serverAddress", "0.0.0.0").equals("0.0.0.0")) {
-            findings.note(
-                    configured.name(),
+            config.note(
                     "The HTTP admin server of Apache's servers listens on every address, without authentication.",
                     "Set admin.serverAddress=127.0.0.1.");
         }
@@ -142,16 +121,14 @@ public final class ConfigurationCheck {
     private void times() {
         long tick = configured.number("tickTime", 3_000);
         if (tick > 0 && tick < SMALL_TICK_MILLIS) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "tickTime=" + tick
                             + ": a pause of a few ticks, which every JVM has, expires sessions and ends leaders.",
                     "2000 is usual.");
         }
         long max = configured.number("maxSessionTimeout", -1);
         if (max > LONG_SESSION_MILLIS) {
-            findings.note(
-                    configured.name(),
+            config.note(
                     "maxSessionTimeout=" + max + ": the ephemerals of a client that is gone may stay for "
                             + max / 60_000 + " minutes.",
                     "");
@@ -161,16 +138,14 @@ public final class ConfigurationCheck {
         }
         long sync = tick * configured.number("syncLimit", 0);
         if (sync > 0 && sync < SHORT_SYNC_MILLIS) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "syncLimit is " + sync + " ms: a follower that pauses for longer is dropped, and a leader that"
                             + " hears too few that long gives up.",
                     "Let syncLimit times tickTime be 5 s or more.");
         }
         long init = tick * configured.number("initLimit", 0);
         if (init > 0 && init < SHORT_INIT_MILLIS) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "initLimit is " + init + " ms, in which a follower must have written a whole snapshot to its disk.",
                     "Let initLimit times tickTime be 20 s or more, and longer where data are large.");
         }
@@ -179,8 +154,7 @@ public final class ConfigurationCheck {
     private void limits() {
         long frame = configured.number("jute.maxbuffer", 1_048_575);
         if (frame > LARGE_FRAME_BYTES) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "jute.maxbuffer=" + frame + ": a few such requests fill the heap of every server.",
                     "Keep large data elsewhere and their address in a znode.");
         }
@@ -189,8 +163,7 @@ public final class ConfigurationCheck {
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!keys.isEmpty() && configured.file() != null && FileOwners.othersMayRead(configured.file())) {
-            findings.warning(
-                    configured.name(),
+            config.warning(
                     "Everybody on this machine may read the file, and it holds " + keys + ".",
                     "chmod 640 " + configured.file());
         }
@@ -199,16 +172,17 @@ public final class ConfigurationCheck {
     /// Servers write these files during a reconfiguration.
     private void membership() {
         Path own = configured.file();
-        if (own == null || !configured.setting("reconfigEnabled", "false").equalsIgnoreCase("true")) {
+        if (own == null || !configured.sets("reconfigEnabled", "true")) {
             return;
         }
         Path file = ConfiguredServer.rewritten(own, configured.entries());
         Path next = file.resolveSibling(file.getFileName() + ".dynamic.next");
         if (Files.exists(next)) {
-            findings.note(
-                    next,
-                    "A change of the ensemble was proposed when the server stopped, and perhaps never decided.",
-                    "The server finds out after its start; do not remove the file.");
+            config.findings()
+                    .note(
+                            next,
+                            "A change of the ensemble was proposed when the server stopped, and perhaps never decided.",
+                            "The server finds out after its start; do not remove the file.");
         }
         Path data = configured.data();
         Path directory = file.toAbsolutePath().getParent();
@@ -217,11 +191,13 @@ public final class ConfigurationCheck {
         }
         String server = FileOwners.owner(data);
         if (!FileOwners.owner(directory).equals(server) && !server.equals("root")) {
-            findings.warning(
-                    directory,
-                    "reconfigEnabled=true has servers write their configuration here, and the directory belongs to "
-                            + FileOwners.owner(directory) + ", the data to " + server + ".",
-                    "Give the directory to " + server + ", or name one that belongs to it in reconfigDirectory.");
+            config.findings()
+                    .warning(
+                            directory,
+                            "reconfigEnabled=true has servers write their configuration here, and the directory belongs to "
+                                    + FileOwners.owner(directory) + ", the data to " + server + ".",
+                            "Give the directory to " + server
+                                    + ", or name one that belongs to it in reconfigDirectory.");
         }
     }
 }

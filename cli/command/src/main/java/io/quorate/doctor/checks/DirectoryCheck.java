@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.command.LocalFiles;
+import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
@@ -11,43 +13,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that the directories exist, who owns them, and whether they contain unknown files.
-public final class DirectoryCheck {
-    private final ConfiguredServer configured;
-    private final boolean inUse;
-    private final Findings findings;
-
-    private DirectoryCheck(ConfiguredServer configured, boolean inUse, Findings findings) {
-        this.configured = configured;
-        this.inUse = inUse;
-        this.findings = findings;
-    }
-
+public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Findings findings) {
     /// Returns whether there are files to check.
-    public static boolean check(ConfiguredServer configured, boolean inUse, Findings findings) throws IOException {
-        Path data = configured.data();
-        Path log = configured.log();
-        if (data == null || log == null) {
-            return false;
-        }
-        DirectoryCheck directories = new DirectoryCheck(configured, inUse, findings);
-        List<Path> folders = Stream.of(data, log)
-                .distinct()
-                .map(directory -> directory.resolve(ConfiguredServer.VERSION_DIRECTORY))
-                .toList();
-        if (!directories.exist(data, log)) {
+    public boolean check(Path data, Path log) throws IOException {
+        List<Path> folders = configured.folders();
+        if (!exist(data, log)) {
             return false;
         }
         for (Path folder : folders) {
             if (Files.isDirectory(folder)) {
-                directories.permissions(folder);
-                directories.leftovers(folder);
-                directories.installation(folder);
-                directories.unknownFiles(
-                        folder, folders.getFirst().equals(folder) ? folders.getLast() : folders.getFirst());
+                permissions(folder);
+                leftovers(folder);
+                installation(folder);
+                unknownFiles(folder, folders.getFirst().equals(folder) ? folders.getLast() : folders.getFirst());
             }
         }
         return folders.stream().anyMatch(Files::isDirectory);
@@ -96,14 +77,13 @@ public final class DirectoryCheck {
         if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
             return;
         }
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                if (!FileOwners.owner(file).equals(owner)) {
-                    foreign.add(file);
-                }
-                if (FileOwners.ownerLacksAccess(file)) {
-                    keptOut(file);
-                }
+        for (Path file :
+                LocalFiles.list(folder).stream().filter(Files::isRegularFile).toList()) {
+            if (!FileOwners.owner(file).equals(owner)) {
+                foreign.add(file);
+            }
+            if (FileOwners.ownerLacksAccess(file)) {
+                keptOut(file);
             }
         }
         if (!foreign.isEmpty()) {
@@ -139,15 +119,14 @@ public final class DirectoryCheck {
     }
 
     private void installation(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            files.filter(file -> Inspection.isInstallation(String.valueOf(file.getFileName())))
-                    .findFirst()
-                    .ifPresent(file -> findings.note(
-                            file,
-                            "The server stopped while it took over a snapshot from its leader. The next start finishes"
-                                    + " that; all other snapshots and logs are then gone, as they should be.",
-                            ""));
-        }
+        LocalFiles.list(folder).stream()
+                .filter(file -> Inspection.isInstallation(String.valueOf(file.getFileName())))
+                .findFirst()
+                .ifPresent(file -> findings.note(
+                        file,
+                        "The server stopped while it took over a snapshot from its leader. The next start finishes"
+                                + " that; all other snapshots and logs are then gone, as they should be.",
+                        ""));
     }
 
     /// @param other the other one of the directories for logs and snapshots; may be the same
@@ -159,21 +138,19 @@ public final class DirectoryCheck {
         boolean isForLogs =
                 separate && folder.getParent() != null && folder.getParent().equals(configured.log());
         List<Path> unknown = new ArrayList<>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.sorted().toList()) {
-                String name = String.valueOf(file.getFileName());
-                if (separate && (isForLogs ? Inspection.isSnapshot(name) : Inspection.isLog(name))) {
-                    findings.error(
-                            file,
-                            "It is in the directory for " + (isForLogs ? "logs" : "snapshots")
-                                    + ", and with it no server starts.",
-                            "If dataLogDir was changed lately, move it to "
-                                    + other
-                                    + " while the server is stopped; if a file of that name exists there, find out"
-                                    + " first which one is newer.");
-                } else if (!Inspection.isKnown(name) && !name.startsWith("doctor-")) {
-                    unknown.add(file);
-                }
+        for (Path file : LocalFiles.list(folder)) {
+            String name = String.valueOf(file.getFileName());
+            if (separate && (isForLogs ? Inspection.isSnapshot(name) : Inspection.isLog(name))) {
+                findings.error(
+                        file,
+                        "It is in the directory for " + (isForLogs ? "logs" : "snapshots")
+                                + ", and with it no server starts.",
+                        "If dataLogDir was changed lately, move it to "
+                                + other
+                                + " while the server is stopped; if a file of that name exists there, find out"
+                                + " first which one is newer.");
+            } else if (!Inspection.isKnown(name) && !name.startsWith("doctor-")) {
+                unknown.add(file);
             }
         }
         if (!unknown.isEmpty()) {
@@ -185,10 +162,7 @@ public final class DirectoryCheck {
     }
 
     private static String names(List<Path> files) {
-        String first = files.stream()
-                .limit(3)
-                .map(file -> String.valueOf(file.getFileName()))
-                .collect(Collectors.joining(", "));
+        String first = Sentences.list(files.stream().limit(3).map(Path::getFileName));
         return files.size() > 3 ? first + " and " + (files.size() - 3) + " more" : first;
     }
 }

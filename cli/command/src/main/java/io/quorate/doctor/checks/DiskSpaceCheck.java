@@ -1,5 +1,6 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.command.LocalFiles;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.storage.snapshot.SnapshotSummary;
@@ -16,8 +17,8 @@ public final class DiskSpaceCheck {
     private DiskSpaceCheck() {}
 
     public static void check(ConfiguredServer configured, DataFiles folder, Findings findings) throws IOException {
-        Path snapshots = existing(folder.snapshotFolder());
-        Path logs = existing(folder.logFolder());
+        Path snapshots = LocalFiles.nearestExisting(folder.snapshotFolder());
+        Path logs = LocalFiles.nearestExisting(folder.logFolder());
         long snapshot = folder.snapshots().stream()
                 .mapToLong(SnapshotSummary::sizeBytes)
                 .max()
@@ -47,13 +48,5 @@ public final class DiskSpaceCheck {
         } else if (free < need * SNAPSHOTS_IN_RESERVE) {
             findings.warning(directory, what, remedy);
         }
-    }
-
-    private static Path existing(Path directory) {
-        Path path = directory.toAbsolutePath();
-        while (!Files.exists(path) && path.getParent() != null) {
-            path = path.getParent();
-        }
-        return path;
     }
 }

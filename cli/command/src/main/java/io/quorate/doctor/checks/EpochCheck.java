@@ -9,27 +9,13 @@ import io.quorate.storage.inspection.NumberSummary;
 
 /// Compares the epoch files with the history. A server that forgets an accepted epoch may break its promise, so a
 /// repair writes a number only if other files prove it.
-public final class EpochCheck {
+public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end, Findings findings) {
     private static final String BY_HAND =
             "Nobody can tell from these files what else was promised. While other servers" + " serve, move "
                     + ConfiguredServer.VERSION_DIRECTORY + " aside and start this one: it gets everything from them.";
 
-    private final DataFiles folder;
-    private final NumberSummary accepted;
-    private final NumberSummary current;
-    private final long reached;
-    private final Findings findings;
-
-    private EpochCheck(DataFiles folder, Findings findings) {
-        this.folder = folder;
-        this.accepted = folder.acceptedEpoch();
-        this.current = folder.currentEpoch();
-        this.reached = folder.end().epoch();
-        this.findings = findings;
-    }
-
     public static void check(DataFiles folder, Findings findings) {
-        EpochCheck epochs = new EpochCheck(folder, findings);
+        EpochCheck epochs = new EpochCheck(folder.acceptedEpoch(), folder.currentEpoch(), folder.end(), findings);
         if (!epochs.legibility()) {
             return;
         }
@@ -55,14 +41,14 @@ public final class EpochCheck {
         if (current.problem().isPresent()) {
             legible = false;
             // The current epoch is between that of the history and the accepted one. If these are equal, it is known.
-            if (accepted.number().isPresent() && accepted.number().getAsLong() == reached && reached > 0) {
+            if (accepted.number().isPresent() && accepted.number().getAsLong() == end.epoch() && end.epoch() > 0) {
                 findings.repairable(
                         Severity.ERROR,
                         current.file(),
                         sentence(current),
                         new Repair.WriteEpoch(
                                 current.file(),
-                                reached,
+                                end.epoch(),
                                 "the history reaches that epoch, and no later one was promised"));
             } else {
                 findings.error(current.file(), sentence(current), BY_HAND);
@@ -78,10 +64,10 @@ public final class EpochCheck {
     }
 
     private void bothMissing() {
-        if (reached > 0) {
+        if (end.epoch() > 0) {
             findings.warning(
                     accepted.file(),
-                    "Both epoch files are missing, and the history reaches epoch " + reached
+                    "Both epoch files are missing, and the history reaches epoch " + end.epoch()
                             + ". A start makes them from that; a promise of a later epoch would be forgotten.",
                     "Nothing needs to be done if a release before 3.4 left it so. Otherwise look for them: were the"
                             + " files copied without them?");
@@ -89,8 +75,7 @@ public final class EpochCheck {
     }
 
     private void order(long promised) {
-        long adopted = current.number().orElse(reached);
-        Zxid end = folder.end();
+        long adopted = current.number().orElse(end.epoch());
         if (adopted > promised) {
             findings.repairable(
                     Severity.ERROR,
@@ -99,24 +84,24 @@ public final class EpochCheck {
                             + current.file().getFileName() + ": no server starts with that.",
                     new Repair.WriteEpoch(
                             accepted.file(),
-                            Math.max(adopted, reached),
+                            Math.max(adopted, end.epoch()),
                             "who has adopted an epoch has promised it before"));
-        } else if (reached > promised) {
+        } else if (end.epoch() > promised) {
             findings.error(
                     accepted.file(),
-                    "It says " + promised + ", and the history reaches " + end + " in epoch " + reached
+                    "It says " + promised + ", and the history reaches " + end + " in epoch " + end.epoch()
                             + ", which this server has never promised: these files do not belong together.",
                     "Were some restored from a backup, or copied from another server? " + BY_HAND);
-        } else if (current.number().isPresent() && reached > adopted) {
+        } else if (current.number().isPresent() && end.epoch() > adopted) {
             findings.note(
                     current.file(),
                     "It says " + adopted + ", and the history reaches " + end
-                            + ": the server stopped while it adopted epoch " + reached
+                            + ": the server stopped while it adopted epoch " + end.epoch()
                             + ". The next start finishes that.",
                     "");
         } else if (current.isMissing()) {
             findings.note(
-                    current.file(), "It is missing. The next start writes " + reached + ", from the history.", "");
+                    current.file(), "It is missing. The next start writes " + end.epoch() + ", from the history.", "");
         }
     }
 }

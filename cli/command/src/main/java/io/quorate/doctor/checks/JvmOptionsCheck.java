@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Checks that a JVM starts with the configured options, and that its garbage collector does not cause long pauses.
-public final class JvmOptionsCheck {
+public record JvmOptionsCheck(ConfiguredServer configured, JvmFlags flags, Findings.Place findings) {
     private static final Pattern SWITCH = Pattern.compile("-XX:[+-]?(\\w+)(=.*)?");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(\\w+GC)");
     private static final Set<String> IGNORED_WITH_A_WARNING =
@@ -25,18 +25,9 @@ public final class JvmOptionsCheck {
     private static final long SMALL_MACHINE_BYTES = 1792L << 20;
     private static final int PERCENT_FOR_THE_HEAP = 75;
 
-    private final ConfiguredServer configured;
-    private final JvmFlags flags;
-    private final Findings findings;
-
-    private JvmOptionsCheck(ConfiguredServer configured, Findings findings) {
-        this.configured = configured;
-        this.flags = configured.flags();
-        this.findings = findings;
-    }
-
     public static void check(ConfiguredServer configured, Findings findings) {
-        JvmOptionsCheck options = new JvmOptionsCheck(configured, findings);
+        JvmFlags flags = configured.flags();
+        JvmOptionsCheck options = new JvmOptionsCheck(configured, flags, findings.at(flags.where()));
         options.existence();
         options.collectors();
         options.heap(JvmFlags.machineBytes());
@@ -49,7 +40,6 @@ public final class JvmOptionsCheck {
             boolean unknown = matcher.matches() && !isKnown(matcher.group(1));
             if (GONE.stream().anyMatch(word::startsWith) || (unknown && !unlocked)) {
                 findings.error(
-                        flags.where(),
                         word + " is an option that Java " + Runtime.version().feature()
                                 + " does not have: the server's JVM would not start.",
                         "Remove it"
@@ -82,15 +72,13 @@ public final class JvmOptionsCheck {
                 .toList();
         if (chosen.size() > 1) {
             findings.error(
-                    flags.where(),
                     "Two collectors are chosen, " + String.join(" and ", chosen)
                             + ": the server's JVM would not start.",
                     "Leave one of them.");
         }
-        long heap = heapBytes();
+        long heap = flags.heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
         if (chosen.contains("SerialGC") && heap > MAX_SERIAL_GC_HEAP_BYTES) {
             findings.warning(
-                    flags.where(),
                     "SerialGC with a heap of " + ByteSize.text(heap)
                             + ": its pauses grow with the heap, and a pause looks like a dead server.",
                     "Use -XX:+UseG1GC, or leave the collector to zkServer.sh.");
@@ -98,7 +86,6 @@ public final class JvmOptionsCheck {
         boolean small = Runtime.getRuntime().availableProcessors() < 2 || JvmFlags.machineBytes() < SMALL_MACHINE_BYTES;
         if (chosen.isEmpty() && small && configured.file() != null) {
             findings.note(
-                    flags.where(),
                     "This machine has " + Runtime.getRuntime().availableProcessors() + " processors and "
                             + ByteSize.text(JvmFlags.machineBytes())
                             + " of memory, and no collector is chosen: on one this small a JVM takes SerialGC by itself.",
@@ -107,27 +94,20 @@ public final class JvmOptionsCheck {
         }
     }
 
-    private long heapBytes() {
-        return flags.heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
-    }
-
     private void heap(long machine) {
         OptionalLong said = flags.heapBytes();
         if (said.isEmpty() && !flags.sources().isEmpty()) {
             findings.note(
-                    flags.where(),
                     "No heap size is set: the scripts use " + ByteSize.text(ByteSize.DEFAULT_HEAP_BYTES) + ".",
                     "If the data need more, set ZK_SERVER_HEAP in zookeeper-env.sh.");
         }
         if (said.isPresent() && said.getAsLong() > machine) {
             findings.error(
-                    flags.where(),
                     "The heap may grow to " + ByteSize.text(said.getAsLong()) + ", and this machine has "
                             + ByteSize.text(machine) + ": it would be swapped out or killed.",
                     "Make it at most " + PERCENT_FOR_THE_HEAP + " % of the memory.");
         } else if (said.isPresent() && said.getAsLong() > machine / 100 * PERCENT_FOR_THE_HEAP) {
             findings.warning(
-                    flags.where(),
                     "The heap may grow to " + ByteSize.text(said.getAsLong()) + " of this machine's "
                             + ByteSize.text(machine) + ", which leaves little for the files' cache and for buffers.",
                     "Make it at most " + PERCENT_FOR_THE_HEAP + " % of the memory.");

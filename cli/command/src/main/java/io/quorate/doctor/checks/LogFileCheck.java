@@ -11,22 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Checks that the log is one history: no damaged file, no gap, and no files of a discarded history.
-public final class LogFileCheck {
+public record LogFileCheck(DataFiles folder, Findings findings) {
     private static final String FROM_PEERS = "Keep all files. While other servers serve, move "
             + ConfiguredServer.VERSION_DIRECTORY + " aside and start this one: it gets everything from them.";
 
-    private final DataFiles folder;
-    private final Findings findings;
-
-    private LogFileCheck(DataFiles folder, Findings findings) {
-        this.folder = folder;
-        this.findings = findings;
-    }
-
-    public static void check(DataFiles folder, Findings findings) {
-        LogFileCheck files = new LogFileCheck(folder, findings);
-        folder.logs().forEach(files::alone);
-        files.chain();
+    public void check() {
+        folder.logs().forEach(this::alone);
+        chain();
     }
 
     // ---- single files
@@ -67,6 +58,8 @@ public final class LogFileCheck {
     }
 
     private void jump(LogSummary log, LogSummary.Jump jump) {
+        String missing = "Txns are missing: " + jump.after() + " comes right after " + jump.before() + ", at byte "
+                + jump.offset() + ".";
         if (jump.isBackwards()) {
             findings.note(
                     log.file(),
@@ -74,16 +67,11 @@ public final class LogFileCheck {
                             + ". Apache's servers write a series twice now and then.",
                     "");
         } else if (jump.after().isAfter(folder.base())) {
-            findings.error(
-                    log.file(),
-                    "Txns are missing: " + jump.after() + " comes right after " + jump.before() + ", at byte "
-                            + jump.offset() + ".",
-                    FROM_PEERS);
+            findings.error(log.file(), missing, FROM_PEERS);
         } else {
             findings.warning(
                     log.file(),
-                    "Txns are missing: " + jump.after() + " comes right after " + jump.before() + ", at byte "
-                            + jump.offset() + ". The snapshot at " + folder.base()
+                    missing + " The snapshot at " + folder.base()
                             + " has their effects, but a server of Apache's that leads may send this log to others.",
                     "Move it away once there are newer snapshots.");
         }

@@ -1,10 +1,12 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
+import io.quorate.probe.ServerEntry;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
 import java.io.IOException;
@@ -15,14 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the `myid` files against the lists of servers.
-public final class MyIdCheck {
+public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findings findings) {
     private static final long HIGHEST_SENSIBLE = 255;
-
-    private MyIdCheck() {}
 
     /// @param wanted the id of this server, if the user has given one
     public static void check(List<ConfiguredServer> configurations, OptionalLong wanted, Findings findings) {
@@ -32,7 +31,7 @@ public final class MyIdCheck {
             if (data == null || !Files.isDirectory(data)) {
                 continue;
             }
-            OptionalLong id = check(configured, data, wanted, findings);
+            OptionalLong id = new MyIdCheck(configured, wanted, findings).check(data);
             if (id.isPresent()) {
                 @Nullable Path other = owners.putIfAbsent(id.getAsLong(), data);
                 if (other != null && !other.equals(data)) {
@@ -46,34 +45,24 @@ public final class MyIdCheck {
         }
     }
 
-    private static OptionalLong check(ConfiguredServer configured, Path data, OptionalLong wanted, Findings findings) {
+    private OptionalLong check(Path data) {
         Path myid = data.resolve("myid");
         @Nullable ServerId read;
         try {
             read = MyId.read(data);
         } catch (InvalidConfigException ignored) {
-            missing(configured, myid, "It says '" + firstLine(myid) + "', which is not a number.", wanted, findings);
+            missing(myid, "It says '" + firstLine(myid) + "', which is not a number.");
             return OptionalLong.empty();
         }
         if (read == null) {
             if (configured.isEnsemble()) {
-                missing(
-                        configured,
-                        myid,
-                        "There is no such file, so this server does not know which one it is.",
-                        wanted,
-                        findings);
+                missing(myid, "There is no such file, so this server does not know which one it is.");
             }
             return OptionalLong.empty();
         }
         long id = read.value();
         if (configured.isEnsemble() && configured.servers().stream().noneMatch(server -> server.id() == id)) {
-            missing(
-                    configured,
-                    myid,
-                    "It says " + id + ", but " + configured.name() + " names only " + ids(configured) + ".",
-                    wanted,
-                    findings);
+            missing(myid, "It says " + id + ", but " + configured.name() + " names only " + ids() + ".");
         } else if (wanted.isPresent() && wanted.getAsLong() != id) {
             findings.error(
                     myid,
@@ -106,24 +95,19 @@ public final class MyIdCheck {
         }
     }
 
-    private static void missing(
-            ConfiguredServer configured, Path myid, String what, OptionalLong wanted, Findings findings) {
+    private void missing(Path myid, String what) {
         if (wanted.isPresent() && configured.servers().stream().anyMatch(server -> server.id() == wanted.getAsLong())) {
             findings.repairable(Severity.ERROR, myid, what, new Repair.WriteMyId(myid, wanted.getAsLong()));
         } else {
             findings.error(
                     myid,
                     what,
-                    "Write the number of this server's line into it, one of " + ids(configured)
-                            + "; --repair --myid N does it.");
+                    "Write the number of this server's line into it, one of " + ids() + "; --repair --myid N does it.");
         }
     }
 
-    private static String ids(ConfiguredServer configured) {
-        return configured.servers().isEmpty()
-                ? "none"
-                : configured.servers().stream()
-                        .map(server -> Long.toString(server.id()))
-                        .collect(Collectors.joining(", "));
+    private String ids() {
+        String ids = Sentences.list(configured.servers().stream().map(ServerEntry::id));
+        return ids.isEmpty() ? "none" : ids;
     }
 }

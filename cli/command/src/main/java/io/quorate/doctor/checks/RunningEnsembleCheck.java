@@ -4,12 +4,12 @@ import static io.quorate.command.ConditionQuery.reports;
 
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.command.ConditionQuery;
+import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerRelease;
 import io.quorate.model.Zxid;
-import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 ///
 /// What a server reports as a condition is left to {@link ConditionFindings}. Conditions begin after a delay, but an
 /// error here decides the exit code at once: so such a check is skipped only after its condition has begun.
-public final class RunningEnsembleCheck {
+public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServer> serving, Findings findings) {
     private static final double SLOW_MEAN_MILLIS = 100;
     private static final double SLOW_MAX_MILLIS = 10_000;
     private static final long MANY_WAITING = 500;
@@ -39,14 +39,8 @@ public final class RunningEnsembleCheck {
     static final List<ConditionKind> OUT_OF_SYNC =
             List.of(ConditionKind.VOTER_MISSING, ConditionKind.SERVER_LAGGING, ConditionKind.REJOINING);
 
-    private final List<RunningServer> servers;
-    private final List<RunningServer> serving;
-    private final Findings findings;
-
     private RunningEnsembleCheck(List<RunningServer> servers, Findings findings) {
-        this.servers = servers;
-        this.serving = servers.stream().filter(RunningServer::isServing).toList();
-        this.findings = findings;
+        this(servers, servers.stream().filter(RunningServer::isServing).toList(), findings);
     }
 
     public static void check(List<RunningServer> servers, List<ConfiguredServer> configurations, Findings findings) {
@@ -86,8 +80,8 @@ public final class RunningEnsembleCheck {
                         "It does not answer: " + server.silence() + ".",
                         "Does it run? Is the port right, and is there a firewall between?");
             } else if (!server.isServing() && !reports(server, ConditionKind.NOT_SERVING)) {
-                String answer = server.answers().getOrDefault("srvr", "").strip();
-                boolean looking = FourLetterWord.isNotServing(answer);
+                String answer = server.reply("srvr").strip();
+                boolean looking = server.isLooking();
                 findings.error(
                         server.name(),
                         looking
@@ -123,11 +117,8 @@ public final class RunningEnsembleCheck {
     }
 
     private void words() {
-        String silent = servers.stream()
-                .filter(RunningServer::answersAtAll)
-                .filter(server -> !server.allows("mntr") || !server.allows("conf"))
-                .map(RunningServer::name)
-                .collect(Collectors.joining(", "));
+        String silent = RunningServer.names(
+                servers, server -> server.answersAtAll() && !(server.allows("mntr") && server.allows("conf")));
         if (!silent.isEmpty()) {
             findings.note(
                     silent,
@@ -175,10 +166,7 @@ public final class RunningEnsembleCheck {
     }
 
     private String names(String mode) {
-        return serving.stream()
-                .filter(server -> server.is(mode))
-                .map(RunningServer::name)
-                .collect(Collectors.joining(", "));
+        return RunningServer.names(serving, server -> server.is(mode));
     }
 
     private void followers() {
@@ -204,10 +192,7 @@ public final class RunningEnsembleCheck {
         }
         TreeSet<Long> epochs = new TreeSet<>();
         serving.forEach(server -> server.zxid().ifPresent(zxid -> epochs.add(zxid.epoch())));
-        Zxid highest = Zxid.ZERO;
-        for (RunningServer server : serving) {
-            highest = Zxid.max(highest, server.zxid().orElse(Zxid.ZERO));
-        }
+        Zxid highest = RunningServer.highestZxid(serving);
         for (RunningServer server : serving) {
             Zxid zxid = server.zxid().orElse(highest);
             long behind = highest.value() - zxid.value();
@@ -249,9 +234,7 @@ public final class RunningEnsembleCheck {
     }
 
     private static String withNames(Map<String, String> names) {
-        return names.entrySet().stream()
-                .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
-                .collect(Collectors.joining(", "));
+        return Sentences.list(names.entrySet().stream().map(entry -> entry.getKey() + " (" + entry.getValue() + ")"));
     }
 
     private void identities() {
@@ -339,7 +322,7 @@ public final class RunningEnsembleCheck {
                     server.outstanding().getAsLong() + " requests wait to be done.",
                     "It is overloaded, or waits for its disk or its leader.");
         }
-        if (!server.version().map(ServerRelease::isQuorate).orElse(false)) {
+        if (!server.isQuorate()) {
             counted(server, "digest_mismatches_count", "txns left a tree that was not the leader's", Severity.ERROR);
         }
         counted(server, "unrecoverable_error_count", "times it met what it could not go on after", Severity.ERROR);
@@ -350,17 +333,14 @@ public final class RunningEnsembleCheck {
                     "flushes of the log took longer than a second",
                     Severity.NOTE);
         }
-        OptionalDouble open = server.metric("open_file_descriptor_count");
-        OptionalDouble most = server.metric("max_file_descriptor_count");
+        long open = (long) server.metric("open_file_descriptor_count").orElse(-1);
+        long most = (long) server.metric("max_file_descriptor_count").orElse(0);
         long refused =
                 (long) server.metric("connections_closed_too_few_descriptors").orElse(0);
-        if (open.isPresent()
-                && most.isPresent()
-                && most.getAsDouble() > 0
-                && (refused > 0 || open.getAsDouble() > most.getAsDouble() * MAX_DESCRIPTORS)) {
+        if (open >= 0 && most > 0 && (refused > 0 || open > most * MAX_DESCRIPTORS)) {
             findings.warning(
                     server.name(),
-                    "It has " + (long) open.getAsDouble() + " of at most " + (long) most.getAsDouble()
+                    "It has " + open + " of at most " + most
                             + " files and connections open"
                             + (refused == 0 ? "." : ", and has refused " + refused + " clients to keep some free."),
                     "Raise the limit (ulimit -n), or find the client that opens so many.");

@@ -1,5 +1,6 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.probe.ServerEntry;
@@ -44,8 +45,8 @@ public final class ServerListCheck {
         for (ConfiguredServer configured : configurations) {
             if (seen.putIfAbsent(list(configured), configured) == null
                     && !configured.servers().isEmpty()) {
-                voters(configured, findings);
-                ports(configured, findings);
+                voters(configured, findings.at(configured.name()));
+                ports(configured, findings.at(configured.name()));
             }
         }
         List<ConfiguredServer> withEntries = configurations.stream()
@@ -53,7 +54,7 @@ public final class ServerListCheck {
                 .toList();
         withEntries.stream()
                 .filter(ConfiguredServer::isBufferOnlyInFile)
-                .forEach(configured -> buffer(configured, findings));
+                .forEach(configured -> buffer(configured, findings.at(configured.name())));
         for (int i = 1; i < withEntries.size(); i++) {
             compare(withEntries.getFirst(), withEntries.get(i), findings);
         }
@@ -61,11 +62,10 @@ public final class ServerListCheck {
     }
 
     /// Only for ensembles: a standalone server has no others to disagree with.
-    private static void buffer(ConfiguredServer configured, Findings findings) {
+    private static void buffer(ConfiguredServer configured, Findings.Place findings) {
         if (configured.isEnsemble()) {
             String bytes = configured.setting("jute.maxbuffer", "");
             findings.note(
-                    configured.name(),
                     "jute.maxbuffer=" + bytes
                             + " is in the file, where ZooKeeper's servers do not read it. While one of"
                             + " them belongs to the ensemble, txns that it cannot read are refused.",
@@ -78,7 +78,7 @@ public final class ServerListCheck {
         return configured.servers().stream().map(ServerEntry::text).collect(Collectors.joining("\n"));
     }
 
-    private static void voters(ConfiguredServer configured, Findings findings) {
+    private static void voters(ConfiguredServer configured, Findings.Place findings) {
         long voters = configured.voters();
         if (configured.entries().keySet().stream().anyMatch(key -> key.startsWith("group."))) {
             // With groups, the number of voters is not what counts.
@@ -86,45 +86,39 @@ public final class ServerListCheck {
         }
         if (voters == 1) {
             findings.note(
-                    configured.name(),
                     "The list names one voter: when it fails, the service is down.",
                     "Three voters survive the failure of one.");
         } else if (voters == 2 && !configured.setting("oraclePath", "").isEmpty()) {
             findings.note(
-                    configured.name(),
                     "The list names two voters, and an oracle says which of them may go on alone: clients lose writes"
                             + " if it errs.",
                     "Read in docs/ensemble.md which rules the oracle must follow, or add a third server in its place.");
         } else if (voters == 2) {
             findings.warning(
-                    configured.name(),
                     "The list names two voters: when either fails, the service is down, so it fails more often than a"
                             + " standalone server.",
                     "Add a third.");
         } else if (voters % 2 == 0) {
             findings.warning(
-                    configured.name(),
                     "The list names " + voters + " voters, which survive no more failures than " + (voters - 1)
                             + " would: " + (voters / 2 - 1) + ".",
                     "Add one or remove one.");
         }
-        boolean loopback = configured.servers().stream().anyMatch(ServerEntry::isLoopback);
+        String local = Sentences.list(
+                configured.servers().stream().filter(ServerEntry::isLoopback).map(ServerEntry::text));
+        boolean loopback = !local.isEmpty();
         if (loopback && !configured.servers().stream().allMatch(ServerEntry::isLoopback)) {
             findings.error(
-                    configured.name(),
                     "Some servers have an address of this machine only ("
-                            + configured.servers().stream()
-                                    .filter(ServerEntry::isLoopback)
-                                    .map(ServerEntry::text)
-                                    .collect(Collectors.joining(", "))
+                            + local
                             + "), others do not: other machines cannot reach the first.",
                     "Use names that all machines can resolve.");
         } else if (loopback && voters > 1) {
-            findings.note(configured.name(), "All servers are on this machine, and fail together with it.", "");
+            findings.note("All servers are on this machine, and fail together with it.", "");
         }
     }
 
-    private static void ports(ConfiguredServer configured, Findings findings) {
+    private static void ports(ConfiguredServer configured, Findings.Place findings) {
         Map<String, String> users = new HashMap<>();
         for (ServerEntry server : configured.servers()) {
             portsByPurpose(server).forEach((purpose, port) -> {
@@ -133,7 +127,6 @@ public final class ServerListCheck {
                 String other = users.putIfAbsent(address, user);
                 if (other != null) {
                     findings.error(
-                            configured.name(),
                             address + " is both " + other + " and " + user + ": only one of them can have it.",
                             "Give each a port of its own.");
                 }

@@ -20,6 +20,26 @@ public final class Findings {
         all.add(new Finding(Severity.NOTE, where.toString(), what, remedy, null));
     }
 
+    /// For several findings about one file or server.
+    public Place at(Object where) {
+        return new Place(this, where);
+    }
+
+    /// Adds findings about one place.
+    public record Place(Findings findings, Object where) {
+        public void error(String what, String remedy) {
+            findings.error(where, what, remedy);
+        }
+
+        public void warning(String what, String remedy) {
+            findings.warning(where, what, remedy);
+        }
+
+        public void note(String what, String remedy) {
+            findings.note(where, what, remedy);
+        }
+    }
+
     public void repairable(Severity severity, Object where, String what, Repair repair) {
         all.add(new Finding(severity, where.toString(), what, "", repair));
     }
@@ -32,7 +52,12 @@ public final class Findings {
         return count(Severity.ERROR) > 0;
     }
 
-    public long count(Severity severity) {
+    /// Notes do not count.
+    public boolean hasProblems() {
+        return count(Severity.NOTE) < all.size();
+    }
+
+    private long count(Severity severity) {
         return all.stream().filter(finding -> finding.severity() == severity).count();
     }
 }

@@ -3,9 +3,11 @@ package io.quorate.doctor.findings;
 import io.quorate.command.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /// Findings as text, errors first: where, what is wrong, and what to do.
 public final class FindingsReport {
@@ -17,42 +19,41 @@ public final class FindingsReport {
 
     public static List<String> lines(Findings findings) {
         List<String> lines = new ArrayList<>();
+        List<String> counts = new ArrayList<>();
         for (Severity severity : Severity.values()) {
-            for (Finding finding : merge(findings.all())) {
-                if (finding.severity() == severity) {
-                    lines.addAll(
-                            (pad(severity.word()) + finding.where()).lines().toList());
-                    lines.addAll(wrapped(finding.what(), ""));
-                    if (!remedy(finding).isEmpty()) {
-                        lines.addAll(wrapped(remedy(finding), REMEDY));
-                    }
-                    lines.add("");
+            Map<Finding, Set<String>> merged = merge(findings, severity);
+            merged.forEach((finding, where) -> {
+                lines.addAll((pad(severity.word()) + places(where)).lines().toList());
+                lines.addAll(wrapped(finding.what(), ""));
+                if (!remedy(finding).isEmpty()) {
+                    lines.addAll(wrapped(remedy(finding), REMEDY));
                 }
+                lines.add("");
+            });
+            if (!merged.isEmpty()) {
+                counts.add(Sentences.count(merged.size(), severity.word().toLowerCase(Locale.ROOT)));
             }
         }
-        lines.add(sum(findings));
+        String verdict = counts.isEmpty() ? "Nothing is wrong" : findings.hasProblems() ? "" : "Nothing is wrong; ";
+        lines.add(verdict + String.join(", ", counts) + ".");
         return lines;
     }
 
     /// Combines equal findings of several places.
-    private static List<Finding> merge(List<Finding> findings) {
-        Map<Finding, List<String>> places = new LinkedHashMap<>();
-        for (Finding finding : findings) {
-            Finding anywhere = new Finding(finding.severity(), "", finding.what(), finding.remedy(), finding.repair());
-            places.computeIfAbsent(anywhere, ignored -> new ArrayList<>()).add(finding.where());
+    private static Map<Finding, Set<String>> merge(Findings findings, Severity severity) {
+        Map<Finding, Set<String>> places = new LinkedHashMap<>();
+        for (Finding finding : findings.all()) {
+            if (finding.severity() == severity) {
+                Finding anywhere = new Finding(severity, "", finding.what(), finding.remedy(), finding.repair());
+                places.computeIfAbsent(anywhere, ignored -> new LinkedHashSet<>())
+                        .add(finding.where());
+            }
         }
-        List<Finding> together = new ArrayList<>();
-        places.forEach((finding, where) -> together.add(new Finding(
-                finding.severity(),
-                places(where.stream().distinct().toList()),
-                finding.what(),
-                finding.remedy(),
-                finding.repair())));
-        return together;
+        return places;
     }
 
     /// On one line if they fit, else each on its own.
-    private static String places(List<String> places) {
+    private static String places(Set<String> places) {
         String line = String.join(", ", places);
         return line.length() <= WIDTH - INDENT ? line : String.join("\n" + " ".repeat(INDENT), places);
     }
@@ -63,23 +64,6 @@ public final class FindingsReport {
             return finding.remedy();
         }
         return "--repair can do this: " + repair.sentence();
-    }
-
-    static String sum(Findings findings) {
-        if (findings.all().isEmpty()) {
-            return "Nothing is wrong.";
-        }
-        List<String> parts = new ArrayList<>();
-        for (Severity severity : Severity.values()) {
-            long count = merge(findings.all()).stream()
-                    .filter(finding -> finding.severity() == severity)
-                    .count();
-            if (count > 0) {
-                parts.add(Sentences.count(count, severity.word().toLowerCase(Locale.ROOT)));
-            }
-        }
-        boolean only = findings.count(Severity.ERROR) + findings.count(Severity.WARNING) == 0;
-        return (only ? "Nothing is wrong; " : "") + String.join(", ", parts) + ".";
     }
 
     /// Breaks text into lines.

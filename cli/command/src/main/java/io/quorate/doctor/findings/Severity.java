@@ -3,19 +3,13 @@ package io.quorate.doctor.findings;
 /// How serious a finding is.
 public enum Severity {
     /// A server does not work or will not start, or data are in danger.
-    ERROR("ERROR"),
+    ERROR,
     /// It works, but a failure that an ensemble should survive may cause an outage or a loss.
-    WARNING("WARNING"),
+    WARNING,
     /// Information; nothing is wrong.
-    NOTE("note");
-
-    private final String word;
-
-    Severity(String word) {
-        this.word = word;
-    }
+    NOTE;
 
     public String word() {
-        return word;
+        return this == NOTE ? "note" : name();
     }
 }

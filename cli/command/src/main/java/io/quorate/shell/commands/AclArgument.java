@@ -1,15 +1,12 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
 import io.quorate.model.Acl;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.AclEntry;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -41,20 +38,19 @@ final class AclArgument {
             }
         }
         if (list.isEmpty()) {
-            throw new CommandFailedException("Acl is not valid : " + path);
+            throw new CommandException("Acl is not valid : " + path);
         }
         return list;
     }
 
-    /// @throws CommandFailedException with the first invalid entry, or if the user declines a doubtful one
+    /// @throws CommandException with the first invalid entry, or if the user declines a doubtful one
     static List<Acl> parse(String text, ShellSession shell) {
         List<Acl> list = new ArrayList<>();
         for (String entry : text.split(",", 0)) {
             Acl acl = AclEntry.parse(entry);
             if (acl == null) {
-                throw new CommandFailedException(
-                        "\"" + entry + "\" is no entry of an ACL; expected SCHEME:ID:PERMISSIONS,"
-                                + " for example world:anyone:cdrwa (create, delete, read, write, admin)");
+                throw new CommandException("\"" + entry + "\" is no entry of an ACL; expected SCHEME:ID:PERMISSIONS,"
+                        + " for example world:anyone:cdrwa (create, delete, read, write, admin)");
             }
             if (acl.identity().scheme().equals("digest")) {
                 checkHash(acl.identity().id(), entry.substring(entry.lastIndexOf(':') + 1), shell);
@@ -68,28 +64,17 @@ final class AclArgument {
     private static void checkHash(String id, String letters, ShellSession shell) {
         int colon = id.indexOf(':');
         if (colon < 0) {
-            throw new CommandFailedException(
-                    "\"digest:" + id + "\" has no password; expected digest:USER:HASH:PERMISSIONS");
+            throw new CommandException("\"digest:" + id + "\" has no password; expected digest:USER:HASH:PERMISSIONS");
         }
         if (HASH.matcher(id.substring(colon + 1)).matches()) {
             return;
         }
         new Output(shell)
                 .warning("No password matches the entry for " + id.substring(0, colon)
-                        + ". An ACL needs the hash of the password: digest:" + hashed(id) + ":" + letters);
+                        + ". An ACL needs the hash of the password: digest:" + Credentials.digestId(id) + ":"
+                        + letters);
         if (!shell.confirms("Use the entry as you typed it?")) {
-            throw new CommandFailedException("Nothing was changed.");
-        }
-    }
-
-    /// The id of the scheme `digest` for `USER:PASSWORD`.
-    private static String hashed(String credentials) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-1").digest(credentials.getBytes(StandardCharsets.UTF_8));
-            return credentials.substring(0, credentials.indexOf(':')) + ":"
-                    + Base64.getEncoder().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-1", e);
+            throw new CommandException("Nothing was changed.");
         }
     }
 }

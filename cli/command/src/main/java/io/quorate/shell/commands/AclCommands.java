@@ -31,11 +31,9 @@ final class AclCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("getAcl", "[-s] path")
-                        .words(1, Command.ANY)
                         .flag("s", "show the stat too")
                         .does("show the ACL of a znode", AclCommands::getAcl),
                 Command.named("setAcl", "[-s] [-v version] [-R] path acl")
-                        .words(2, Command.ANY)
                         .flag("s", "show the new stat")
                         .flag("v", "version", "only if the ACL has this version")
                         .flag("R", "include all znodes below it")
@@ -44,7 +42,6 @@ final class AclCommands {
                         .words(1, Command.ANY)
                         .does("add an identity to this session", AclCommands::addAuth),
                 Command.named("whoami", "")
-                        .words(0)
                         .examples("whoami")
                         .does("show the identities of this session", AclCommands::whoAmI));
     }
@@ -52,12 +49,10 @@ final class AclCommands {
     static List<Command> own() {
         return List.of(
                 Command.named("getAcl", "[-s] path...")
-                        .words(1, Command.ANY)
                         .flag("s", "show the stat too")
                         .examples("getAcl /app")
                         .does("show who may do what with znodes, as setAcl takes it", AclCommands::getAcl),
                 Command.named("setAcl", "[-R] [-v version] [-s] path acl...")
-                        .words(2, Command.ANY)
                         .flag("R", "include all znodes below it")
                         .flag("v", "version", "only if the ACL has this version")
                         .flag("s", "show the new stat")
@@ -66,7 +61,6 @@ final class AclCommands {
                                 "change the ACL of a znode: SCHEME:ID:PERMISSIONS (create, delete, read, write, admin)",
                                 AclCommands::setAcl),
                 Command.named("addauth", "scheme [credentials]")
-                        .words(1, 2)
                         .examples("addauth digest alice:secret")
                         .does("log this session in", AclCommands::addAuth));
     }

@@ -1,9 +1,9 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.LineSplitter;
 import io.quorate.shell.session.NearestName;
@@ -84,7 +84,7 @@ public final class Commands {
         shell.history().add(line);
         try {
             return run(LineSplitter.split(line, shell.style()), shell);
-        } catch (CommandFailedException e) {
+        } catch (CommandException e) {
             return Failures.print(e, shell);
         }
     }
@@ -96,7 +96,7 @@ public final class Commands {
         try {
             perform(words, shell);
             return ExitCode.OK;
-        } catch (CommandFailedException e) {
+        } catch (CommandException e) {
             return Failures.print(e, shell);
         } catch (RequestException e) {
             return Failures.print(e, shell);
@@ -105,7 +105,7 @@ public final class Commands {
 
     /// Runs a command.
     ///
-    /// @throws CommandFailedException with the reason; {@link RequestException} likewise
+    /// @throws CommandException with the reason; {@link RequestException} likewise
     static void perform(List<String> words, ShellSession shell) throws InterruptedException {
         String name = words.getFirst();
         Command command = find(name, shell.style());
@@ -113,7 +113,7 @@ public final class Commands {
             if (!shell.isZkCli()) {
                 throw unknown(name);
             }
-            throw new CommandFailedException(
+            throw new CommandException(
                     usages() + System.lineSeparator() + "Command not found: Command not found " + name,
                     ExitCode.UNKNOWN_COMMAND);
         }
@@ -121,9 +121,9 @@ public final class Commands {
         command.action().run(OlderForms.translate(name, arguments, shell), shell);
     }
 
-    static CommandFailedException unknown(String name) {
+    static CommandException unknown(String name) {
         List<String> names = OF_QUORATE.stream().map(Command::name).toList();
-        return new CommandFailedException(
+        return new CommandException(
                 "Unknown command " + name + "." + NearestName.question(name, names) + " `help` lists all commands.",
                 ExitCode.UNKNOWN_COMMAND);
     }

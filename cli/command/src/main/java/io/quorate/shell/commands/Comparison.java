@@ -63,14 +63,6 @@ final class Comparison {
 
     /// Parents before their children, and these before the next sibling: a slash is less than any other character.
     static int compare(String one, String two) {
-        int shorter = Math.min(one.length(), two.length());
-        for (int i = 0; i < shorter; i++) {
-            char a = one.charAt(i);
-            char b = two.charAt(i);
-            if (a != b) {
-                return a == '/' ? -1 : b == '/' ? 1 : Character.compare(a, b);
-            }
-        }
-        return Integer.compare(one.length(), two.length());
+        return one.replace('/', '\0').compareTo(two.replace('/', '\0'));
     }
 }

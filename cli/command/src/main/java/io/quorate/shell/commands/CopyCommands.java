@@ -2,11 +2,11 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.MultiPipeline;
@@ -25,7 +25,6 @@ final class CopyCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("cp", "[-f] from to")
-                        .words(2)
                         .flag("f", "overwrite existing znodes")
                         .flag("r", "without effect: a copy is always recursive")
                         .examples("cp /app /app-old", "cp /app zk2.example.com:2181/app")
@@ -33,7 +32,6 @@ final class CopyCommands {
                                 "copy a znode and all below it, with data and ACLs; host:port/path is in another ensemble",
                                 CopyCommands::copy),
                 Command.named("mv", "from to")
-                        .words(2)
                         .examples("mv /app/old /app/new")
                         .does("move a znode and all below it, all at once or not at all", CopyCommands::move));
     }
@@ -44,7 +42,7 @@ final class CopyCommands {
 
     private static void refuseBelowItself(ZnodeLocation from, ZnodeLocation to) throws InterruptedException {
         if (from.contains(to)) {
-            throw new CommandFailedException(to + " is " + from + " itself or below it.");
+            throw new CommandException(to + " is " + from + " itself or below it.");
         }
     }
 
@@ -129,11 +127,11 @@ final class CopyCommands {
         }
     }
 
-    static CommandFailedException existsAlready(RequestException e) {
+    static CommandException existsAlready(RequestException e) {
         return Failures.explained(e.path() + " exists already; use -f to overwrite it.", e);
     }
 
-    static CommandFailedException missingParent(ZnodeLocation to, RequestException e) {
+    static CommandException missingParent(ZnodeLocation to, RequestException e) {
         return Failures.explained("The parent of " + to + " does not exist. Create it first, with create -p.", e);
     }
 
@@ -161,18 +159,18 @@ final class CopyCommands {
         long bytes = 0;
         for (ZnodeCopy copy = reader.next(); copy != null; copy = reader.next()) {
             if (copy.isEphemeral()) {
-                throw new CommandFailedException(copy.path() + " is ephemeral and cannot be moved.");
+                throw new CommandException(copy.path() + " is ephemeral and cannot be moved.");
             }
             copies.add(copy);
             bytes += copy.at(copy.path()).requestBytes() + copy.path().length();
             if (bytes > MultiPipeline.DEFAULT_BYTES) {
-                throw new CommandFailedException(from
+                throw new CommandException(from
                         + " is too large to be moved in one request. Use cp, and deleteall when no client uses the old"
                         + " path.");
             }
         }
         if (omissions.count() > 0) {
-            throw new CommandFailedException("Nothing was moved, as a part of " + from + " cannot be read:"
+            throw new CommandException("Nothing was moved, as a part of " + from + " cannot be read:"
                     + System.lineSeparator() + omissions.text());
         }
         return copies;

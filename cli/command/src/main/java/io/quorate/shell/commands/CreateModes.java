@@ -1,8 +1,8 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.CreateMode;
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -25,15 +25,15 @@ final class CreateModes {
         boolean container = arguments.has("c");
         boolean ttl = arguments.has("t");
         if (shell.isZkCli() && container && (ephemeral || sequential)) {
-            throw new CommandFailedException(
+            throw new CommandException(
                     "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.");
         }
         if (shell.isZkCli() && ttlMillis(arguments, shell) > 0 && (ephemeral || container)) {
-            throw new CommandFailedException(
+            throw new CommandException(
                     "TTLs cannot be used with " + (ephemeral ? "Ephemeral" : "Container") + " znodes");
         }
         if ((container && (ephemeral || sequential || ttl)) || (ttl && ephemeral)) {
-            throw new CommandFailedException(
+            throw new CommandException(
                     "A znode is either ephemeral (-e), a container (-c) or has a TTL (-t); a container has no number (-s).");
         }
         if (ttl) {
@@ -62,10 +62,10 @@ final class CreateModes {
         try {
             millis = Long.parseLong(text);
         } catch (NumberFormatException ignored) {
-            throw new CommandFailedException("-t argument must be a long value");
+            throw new CommandException("-t argument must be a long value");
         }
         if (millis < 1 || millis > MAX_TTL_MILLIS) {
-            throw new CommandFailedException("ttl must be positive and cannot be larger than: " + MAX_TTL_MILLIS);
+            throw new CommandException("ttl must be positive and cannot be larger than: " + MAX_TTL_MILLIS);
         }
         return millis;
     }
@@ -80,7 +80,7 @@ final class CreateModes {
             millis = number > MAX_TTL_MILLIS / unit ? 0 : number * unit;
         }
         if (millis < 1 || millis > MAX_TTL_MILLIS) {
-            throw new CommandFailedException("-t is \"" + text + "\"; expected milliseconds, or a time such as 30s, 5m,"
+            throw new CommandException("-t is \"" + text + "\"; expected milliseconds, or a time such as 30s, 5m,"
                     + " 2h or 1d, up to 12725 days");
         }
         return millis;

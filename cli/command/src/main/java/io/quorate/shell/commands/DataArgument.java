@@ -1,7 +1,7 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class DataArgument {
         try (InputStream in = open(file, shell)) {
             byte[] data = in.readNBytes(MAX_BYTES + 1);
             if (data.length > MAX_BYTES) {
-                throw new CommandFailedException(file + " is larger than any znode can be.");
+                throw new CommandException(file + " is larger than any znode can be.");
             }
             return decoded(arguments, data, shell);
         } catch (IOException e) {
@@ -47,7 +47,7 @@ final class DataArgument {
             return Files.newInputStream(Path.of(file));
         }
         if (shell.history().count() > 0) {
-            throw new CommandFailedException(
+            throw new CommandException(
                     "Standard input is where the commands come from. Put the data into a file, or run `quorate shell"
                             + " set PATH -f -` by itself.");
         }
@@ -61,19 +61,19 @@ final class DataArgument {
         try {
             return (shell.isZkCli() ? Base64.getDecoder() : Base64.getMimeDecoder()).decode(data);
         } catch (IllegalArgumentException e) {
-            throw new CommandFailedException("The data are not base64: " + e.getMessage());
+            throw new CommandException("The data are not base64: " + e.getMessage());
         }
     }
 
     /// An error for data that were typed as several words.
-    static CommandFailedException tooManyWords(String command, Arguments arguments) {
+    static CommandException tooManyWords(String command, Arguments arguments) {
         if (arguments.has("f")) {
             return arguments.wrong("Too many words: the data come from a file.");
         }
         List<String> words = arguments.from(1);
         String data = String.join(" ", words);
         String quote = data.indexOf('\'') < 0 ? "'" : "\"";
-        return new CommandFailedException("Too many words. Quote data that contain blanks: " + command + " "
+        return new CommandException("Too many words. Quote data that contain blanks: " + command + " "
                 + arguments.word(0) + " " + quote + data + quote);
     }
 }

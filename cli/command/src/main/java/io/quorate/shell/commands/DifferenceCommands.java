@@ -3,9 +3,9 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.MultiPipeline;
@@ -34,7 +34,6 @@ final class DifferenceCommands {
                                         + " + only in the second, ~ differs",
                                 DifferenceCommands::compare),
                 Command.named("mirror", "[-f] from to")
-                        .words(2)
                         .flag("f", "do not ask")
                         .examples("mirror /app zk2.example.com:2181/app")
                         .does(
@@ -73,7 +72,7 @@ final class DifferenceCommands {
         Failures.report(omissions);
         if (!same) {
             // Exit code 1, as diff(1) returns.
-            throw new CommandFailedException("");
+            throw new CommandException("");
         }
     }
 
@@ -98,7 +97,7 @@ final class DifferenceCommands {
         try (ZnodeLocation from = ZnodeLocation.of(arguments, 0, "/", shell);
                 ZnodeLocation to = ZnodeLocation.of(arguments, 1, from.path(), shell)) {
             if (from.contains(to) || to.contains(from)) {
-                throw new CommandFailedException("One of " + from + " and " + to + " contains the other.");
+                throw new CommandException("One of " + from + " and " + to + " contains the other.");
             }
             if (!arguments.has("f")
                     && !shell.confirms("Change and delete all below " + to + " that is not as in " + from + "?")) {
@@ -165,7 +164,7 @@ final class DifferenceCommands {
             }
             ZnodeCopy top = new ZnodeReader(from.client(), from.path(), ZnodeReader.Scope.COPIES, omissions).next();
             if (top == null) {
-                throw new CommandFailedException(from + " cannot be read.");
+                throw new CommandException(from + " cannot be read.");
             }
             try {
                 var unused = Client.await(top.at(to.path()).create(to.client()));

@@ -2,13 +2,13 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
 import io.quorate.shell.format.FailureAdvice;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportWriter;
 import java.io.IOException;
@@ -27,7 +27,6 @@ final class EditCommand {
 
     static List<Command> all() {
         return List.of(Command.named("edit", "path")
-                .words(1)
                 .examples("edit /app/config")
                 .does("change the data of a znode in $EDITOR", EditCommand::edit));
     }
@@ -37,7 +36,7 @@ final class EditCommand {
         Response.Data found = shell.await(shell.client().getData(path, false));
         byte[] before = found.data() == null ? new byte[0] : found.data();
         if (ExportWriter.textOrNull(before) == null) {
-            throw new CommandFailedException(
+            throw new CommandException(
                     "The data of " + path + " are not text. Write them to a file with `cat`, and back with `set -f`.");
         }
         boolean json = DataForms.isJson(before);
@@ -52,7 +51,7 @@ final class EditCommand {
                 return;
             }
             if (json && !DataForms.isJson(after) && !shell.confirms("This is no valid JSON any more. Save it?")) {
-                throw new CommandFailedException("Nothing was changed. Your text is in " + file + ".");
+                throw new CommandException("Nothing was changed. Your text is in " + file + ".");
             }
             save(path, after, found.stat().version(), file, shell);
             Files.delete(file);
@@ -76,11 +75,10 @@ final class EditCommand {
                     .done("Changed " + path, json -> json.text("path", path).stat(stat));
         } catch (RequestException e) {
             if (e.is(Failure.BAD_VERSION)) {
-                throw new CommandFailedException(
+                throw new CommandException(
                         "Another client has changed " + path + " meanwhile. Your text is in " + file + ".");
             }
-            throw new CommandFailedException(
-                    FailureAdvice.of(e) + System.lineSeparator() + "Your text is in " + file + ".");
+            throw new CommandException(FailureAdvice.of(e) + System.lineSeparator() + "Your text is in " + file + ".");
         }
     }
 
@@ -94,7 +92,7 @@ final class EditCommand {
                 .start();
         if (process.waitFor() != 0) {
             Files.delete(file);
-            throw new CommandFailedException(
+            throw new CommandException(
                     "The editor `" + editor + "` has failed; nothing was changed. EDITOR chooses another one.");
         }
     }

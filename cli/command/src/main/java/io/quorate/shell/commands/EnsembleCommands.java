@@ -2,21 +2,22 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.format.StatText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The commands for the ensemble.
@@ -29,7 +30,6 @@ public final class EnsembleCommands {
         Flag stat = Flag.of("s", "show the stat too");
         return List.of(
                 Command.named("config", "[-c] [-w] [-s]")
-                        .words(0)
                         .flag("c", "only the version and the client addresses")
                         .flag("w", "leave a watch")
                         .flag(stat)
@@ -39,7 +39,7 @@ public final class EnsembleCommands {
                                 "reconfig",
                                 "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | [-add"
                                         + " serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]")
-                        .words(0)
+                        .words(0, 0)
                         .flag(stat)
                         .flag("v", "version", "only if the configuration has this version, in hexadecimal")
                         .flag("file", "path", "a file with the new list of servers")
@@ -49,7 +49,6 @@ public final class EnsembleCommands {
                         .examples("reconfig -add 'server.4=zk4.example.com:2888:3888;2181'", "reconfig -remove 4")
                         .does("change the servers of the ensemble", EnsembleCommands::reconfig),
                 Command.named("sync", "path")
-                        .words(1)
                         .examples("sync /")
                         .does(
                                 "wait until the server of this session has caught up with the leader",
@@ -59,7 +58,7 @@ public final class EnsembleCommands {
     private static void config(Arguments arguments, ShellSession shell) throws InterruptedException {
         Client client = shell.client().unrooted();
         Response.Data found = shell.await(client.getData(CONFIG, arguments.has("w")));
-        String text = found.data() == null ? "" : DataText.text(found.data());
+        String text = DataText.text(found.data());
         if (shell.printsJson()) {
             shell.say(json -> configuration(text, json).stat(found.stat()));
             return;
@@ -75,7 +74,7 @@ public final class EnsembleCommands {
     }
 
     private static JsonLine configuration(String text, JsonLine json) throws IOException {
-        return json.texts(
+        return json.list(
                         "servers",
                         text.lines()
                                 .filter(line -> !line.startsWith("version="))
@@ -85,17 +84,14 @@ public final class EnsembleCommands {
 
     /// The version and the client address of each server. As in ZooKeeper, ports for TLS clients are not among them.
     public static String forClients(String config) {
-        String version = "";
-        List<String> addresses = new ArrayList<>();
-        for (String line : config.lines().toList()) {
-            int semicolon = line.indexOf(';');
-            if (line.startsWith("version=")) {
-                version = line.substring("version=".length());
-            } else if (line.startsWith("server.") && semicolon > 0 && !line.startsWith(";;", semicolon)) {
-                addresses.add(line.substring(semicolon + 1).split(";", 2)[0]);
-            }
-        }
-        return version + " " + String.join(",", addresses);
+        return Objects.requireNonNullElse(version(config), "") + " " + String.join(",", plainAddresses(config));
+    }
+
+    static List<String> plainAddresses(String config) {
+        return config.lines()
+                .filter(line -> line.matches("server\\.[^;]*;(?!;).*"))
+                .map(line -> line.split(";", -1)[1])
+                .toList();
     }
 
     private static void reconfig(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -106,7 +102,7 @@ public final class EnsembleCommands {
         boolean whole = file != null || members != null;
         boolean parts = joining != null || leaving != null;
         if (whole == parts || (file != null && members != null)) {
-            throw new CommandFailedException(arguments.usage());
+            throw new CommandException(arguments.usage());
         }
         String version = arguments.value("v");
         String text = file == null ? null : read(file);
@@ -115,7 +111,7 @@ public final class EnsembleCommands {
             version = version == null ? version(text) : version;
         }
         Response.Data made = shell.await(shell.client().reconfig(joining, leaving, members, hex(version)));
-        String committed = made.data() == null ? "" : DataText.text(made.data());
+        String committed = DataText.text(made.data());
         if (shell.printsJson()) {
             shell.say(json -> configuration(committed, json).stat(made.stat()));
             return;
@@ -138,7 +134,7 @@ public final class EnsembleCommands {
         try {
             return Long.parseUnsignedLong(version, 16);
         } catch (NumberFormatException ignored) {
-            throw new CommandFailedException("-v argument must be a hexadecimal number: " + version);
+            throw new CommandException("-v argument must be a hexadecimal number: " + version);
         }
     }
 
@@ -146,19 +142,16 @@ public final class EnsembleCommands {
         try {
             return Files.readString(Path.of(file));
         } catch (IOException e) {
-            throw new CommandFailedException("Cannot read " + file + ": " + e);
+            throw new CommandException("Cannot read " + file + ": " + e);
         }
     }
 
     /// The lines of a configuration that define the ensemble.
     private static String members(String config) {
-        return String.join(
-                ",",
-                config.lines()
-                        .map(String::strip)
-                        .filter(line ->
-                                line.startsWith("server.") || line.startsWith("group.") || line.startsWith("weight."))
-                        .toList());
+        return config.lines()
+                .map(String::strip)
+                .filter(line -> line.matches("(server|group|weight)\\..*"))
+                .collect(Collectors.joining(","));
     }
 
     private static @Nullable String version(String config) {
@@ -175,7 +168,7 @@ public final class EnsembleCommands {
             shell.await(shell.client().sync(arguments.path(0)));
             new Output(shell).result("Sync is OK", json -> json.text("path", arguments.path(0)));
         } catch (RequestException e) {
-            throw new CommandFailedException("Sync has failed. rc=" + e.code());
+            throw new CommandException("Sync has failed. rc=" + e.code());
         }
     }
 }

@@ -2,12 +2,12 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
 import io.quorate.shell.format.FailureAdvice;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
@@ -23,8 +23,8 @@ final class Failures {
     private Failures() {}
 
     /// A better message for a failure, whose code stays the same.
-    static CommandFailedException explained(String message, RequestException cause) {
-        CommandFailedException failure = new CommandFailedException(message);
+    static CommandException explained(String message, RequestException cause) {
+        CommandException failure = new CommandException(message);
         failure.initCause(cause);
         return failure;
     }
@@ -32,7 +32,7 @@ final class Failures {
     /// Ends the command with an exit code of its own if anything was left out.
     static void report(Omissions omissions) {
         if (omissions.count() > 0) {
-            throw new CommandFailedException(omissions.summary(), ExitCode.INCOMPLETE);
+            throw new CommandException(omissions.summary(), ExitCode.INCOMPLETE);
         }
     }
 
@@ -47,19 +47,19 @@ final class Failures {
         for (int i = first; i < arguments.count(); i++) {
             try {
                 action.run(arguments.path(i));
-            } catch (CommandFailedException e) {
+            } catch (CommandException e) {
                 code = Math.max(code, print(e, shell));
             } catch (RequestException e) {
                 code = Math.max(code, print(e, shell));
             }
         }
         if (code != ExitCode.OK) {
-            throw new CommandFailedException("", code);
+            throw new CommandException("", code);
         }
     }
 
     /// @return the exit code
-    static int print(CommandFailedException e, ShellSession shell) {
+    static int print(CommandException e, ShellSession shell) {
         String message = String.valueOf(e.getMessage());
         if (!message.isEmpty()) {
             print(name(e), e.getCause() instanceof RequestException cause ? cause.path() : null, message, shell);
@@ -79,7 +79,7 @@ final class Failures {
         return ExitCode.FAILED;
     }
 
-    private static String name(CommandFailedException e) {
+    private static String name(CommandException e) {
         if (e.getCause() instanceof RequestException cause && cause.failure() != null) {
             return String.valueOf(cause.failure());
         }

@@ -28,13 +28,11 @@ final class FileCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("export", "path [file]")
-                        .words(1, 2)
                         .examples("export /app app.yaml")
                         .does(
                                 "write a subtree as JSON, or as YAML if the file ends in .yaml or .yml",
                                 FileCommands::export),
                 Command.named("import", "[-f] file [path]")
-                        .words(1, 2)
                         .flag("f", "overwrite existing znodes")
                         .examples("import app.yaml", "import app.yaml /copy")
                         .does("create the znodes of an exported file, at a path or where they were", FileImport::run));

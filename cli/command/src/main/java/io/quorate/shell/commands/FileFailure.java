@@ -1,6 +1,6 @@
 package io.quorate.shell.commands;
 
-import io.quorate.shell.session.CommandFailedException;
+import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -9,12 +9,12 @@ import java.nio.file.NoSuchFileException;
 final class FileFailure {
     private FileFailure() {}
 
-    static CommandFailedException of(String action, String file, IOException e) {
+    static CommandException of(String action, String file, IOException e) {
         String reason = switch (e) {
             case NoSuchFileException ignored -> "it does not exist";
             case AccessDeniedException ignored -> "no permission";
             default -> String.valueOf(e.getMessage());
         };
-        return new CommandFailedException("Cannot " + action + " " + file + ": " + reason);
+        return new CommandException("Cannot " + action + " " + file + ": " + reason);
     }
 }

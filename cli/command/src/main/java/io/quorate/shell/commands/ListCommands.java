@@ -3,6 +3,7 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.Ranking;
 import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
@@ -25,7 +26,6 @@ final class ListCommands {
 
     static List<Command> all() {
         return List.of(Command.named("ls", "[-s] [-w] [-R] path")
-                .words(1, Command.ANY)
                 .flag("s", "show the stat too")
                 .flag("w", "leave a watch")
                 .flag("R", "all znodes below it, one path per line")
@@ -79,7 +79,7 @@ final class ListCommands {
                 .sorted(arguments.has("r") ? order.reversed() : order)
                 .toList();
         if (shell.printsJson()) {
-            shell.say(json -> json.text("path", path).texts("children", names).stat(found.stat()));
+            shell.say(json -> json.text("path", path).list("children", names).stat(found.stat()));
             return;
         }
         Output output = new Output(shell);

@@ -4,25 +4,22 @@ import io.quorate.client.Client;
 import io.quorate.client.ConnectString;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
+import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.probe.ConnectionLine;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.ServerEntry;
-import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.TimeText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -38,7 +35,6 @@ final class OwnerCommand {
 
     static List<Command> all() {
         return List.of(Command.named("who", "path|session")
-                .words(1)
                 .examples("who /locks/lock-1", "who 0x100000a1b2c0000")
                 .does("show which client owns an ephemeral znode or has a session", OwnerCommand::run));
     }
@@ -70,13 +66,13 @@ final class OwnerCommand {
             text = "Session " + session + " was not found, as not all servers tell their connections:"
                     + System.lineSeparator() + "  " + String.join(System.lineSeparator() + "  ", silent);
         }
-        throw new CommandFailedException(text, silent.isEmpty() ? ExitCode.FAILED : ExitCode.INCOMPLETE);
+        throw new CommandException(text, silent.isEmpty() ? ExitCode.FAILED : ExitCode.INCOMPLETE);
     }
 
     private static String owner(String path, ShellSession shell) throws InterruptedException {
         Stat stat = shell.await(shell.client().getData(path, false)).stat();
         if (stat.ephemeralOwner() == 0) {
-            throw new CommandFailedException(path + " is not ephemeral, so no session owns it.");
+            throw new CommandException(path + " is not ephemeral, so no session owns it.");
         }
         return "0x" + Long.toHexString(stat.ephemeralOwner());
     }
@@ -86,9 +82,10 @@ final class OwnerCommand {
         Set<ServerAddress> servers = new LinkedHashSet<>();
         Client client = shell.client().unrooted();
         try {
-            Response.Data found = shell.await(client.getData(CONFIG, false));
-            String config = found.data() == null ? "" : DataText.text(found.data());
-            for (String address : shell.probe().requiresTls() ? secureAddresses(config) : plainAddresses(config)) {
+            String config =
+                    DataText.text(shell.await(client.getData(CONFIG, false)).data());
+            boolean secure = shell.probe().requiresTls();
+            for (String address : secure ? secureAddresses(config) : EnsembleCommands.plainAddresses(config)) {
                 // A wildcard address does not identify the server.
                 if (!address.isBlank() && !address.startsWith("0.0.0.0:")) {
                     servers.add(ServerAddress.parse(address.strip()));
@@ -103,19 +100,9 @@ final class OwnerCommand {
         return servers;
     }
 
-    private static List<String> plainAddresses(String config) {
-        String addresses = EnsembleCommands.forClients(config);
-        return List.of(addresses.substring(addresses.indexOf(' ') + 1).split(",", 0));
-    }
-
     /// An address without a host stands for the host of its server.
     private static List<String> secureAddresses(String config) {
-        Map<String, String> lines = new HashMap<>();
-        config.lines()
-                .map(line -> line.split("=", 2))
-                .filter(halves -> halves.length == 2)
-                .forEach(halves -> lines.put(halves[0], halves[1]));
-        return ServerEntry.in(lines).stream()
+        return ServerEntry.in(config).stream()
                 .map(server -> server.secureClientAddress()
                         .replaceFirst("^(0\\.0\\.0\\.0:)?(?=\\d+$)", Matcher.quoteReplacement(server.host() + ":")))
                 .toList();

@@ -3,11 +3,10 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.model.Acl;
 import io.quorate.model.ZnodePath;
-import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Parents;
 import io.quorate.subtree.SubtreeWalk;
@@ -41,10 +40,10 @@ final class Quota {
 
     void set(String flag, long value) throws InterruptedException {
         if (rooted.equals("/")) {
-            throw new CommandFailedException("cannot set a quota on the root");
+            throw new CommandException("cannot set a quota on the root");
         }
         if (shell.await(client.exists(rooted, false)).isEmpty()) {
-            throw new CommandFailedException(path + " does not exist.");
+            throw new CommandException(path + " does not exist.");
         }
         refuseOverlap();
         QuotaLimits before = read(limits(rooted));
@@ -61,7 +60,7 @@ final class Quota {
     private void refuseOverlap() throws InterruptedException {
         for (String above = ZnodePath.parent(rooted); above.length() > 1; above = ZnodePath.parent(above)) {
             if (shell.await(client.exists(limits(above), false)).isPresent()) {
-                throw new CommandFailedException(path + " has a parent " + inward(above) + " which has a quota");
+                throw new CommandException(path + " has a parent " + inward(above) + " which has a quota");
             }
         }
         if (shell.await(client.exists(ROOT + rooted, false)).isEmpty()) {
@@ -70,7 +69,7 @@ final class Quota {
         for (String node : SubtreeWalk.pathsByLevel(client, ROOT + rooted)) {
             if (node.endsWith(LIMITS) && !node.equals(limits(rooted))) {
                 String below = node.substring(ROOT.length(), node.length() - LIMITS.length());
-                throw new CommandFailedException(path + " has a child " + inward(below) + " which has a quota");
+                throw new CommandException(path + " has a child " + inward(below) + " which has a quota");
             }
         }
     }
@@ -138,18 +137,14 @@ final class Quota {
 
     void list() throws InterruptedException {
         shell.err().println("absolute path is " + limits(rooted));
-        Response.Data limits = data(limits(rooted));
-        Response.Data usage = limits == null ? null : data(ROOT + rooted + USAGE);
+        QuotaLimits limits = read(limits(rooted));
+        QuotaLimits usage = limits == null ? null : read(ROOT + rooted + USAGE);
         if (limits == null || usage == null) {
             shell.err().println("quota for " + path + " does not exist.");
             return;
         }
-        shell.out()
-                .println("Output quota for " + path + " "
-                        + QuotaLimits.parse(text(limits)).text());
-        shell.out()
-                .println("Output stat for " + path + " "
-                        + QuotaLimits.parse(text(usage)).usageText());
+        shell.out().println("Output quota for " + path + " " + limits.text());
+        shell.out().println("Output stat for " + path + " " + usage.usageText());
     }
 
     /// @return whether there was a quota
@@ -198,23 +193,15 @@ final class Quota {
     }
 
     private @Nullable QuotaLimits read(String node) throws InterruptedException {
-        Response.Data found = data(node);
-        return found == null ? null : QuotaLimits.parse(text(found));
-    }
-
-    private Response.@Nullable Data data(String node) throws InterruptedException {
         try {
-            return shell.await(client.getData(node, false));
+            return QuotaLimits.parse(
+                    DataText.text(shell.await(client.getData(node, false)).data()));
         } catch (RequestException e) {
             if (e.is(Failure.NO_NODE)) {
                 return null;
             }
             throw e;
         }
-    }
-
-    private static String text(Response.Data found) {
-        return found.data() == null ? "" : DataText.text(found.data());
     }
 
     private static byte[] bytes(String text) {

@@ -1,8 +1,8 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ZnodePaths;
@@ -21,16 +21,13 @@ final class QuotaCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("setquota", "-n|-b|-N|-B val path")
-                        .words(1)
                         .flags(KINDS)
                         .examples("setquota -N 1000 /app", "setquota -b 1000000 /app")
                         .does("limit the size of a subtree", QuotaCommands::setQuota),
                 Command.named("listquota", "path")
-                        .words(1)
                         .examples("listquota /app")
                         .does("show the quota of a znode and its usage", QuotaCommands::listQuota),
                 Command.named("delquota", "[-n|-b|-N|-B] path")
-                        .words(1)
                         .flags(KINDS.stream()
                                 .map(kind -> Flag.of(kind.name(), kind.meaning()))
                                 .toList())
@@ -47,17 +44,17 @@ final class QuotaCommands {
         try {
             value = Long.parseLong(String.valueOf(arguments.value(flag)));
         } catch (NumberFormatException ignored) {
-            throw new CommandFailedException("-" + flag + " argument must be a number: " + arguments.value(flag));
+            throw new CommandException("-" + flag + " argument must be a number: " + arguments.value(flag));
         }
         String path = arguments.path(0);
         if (ZnodePaths.isWithin(path, Quota.ROOT)) {
-            throw new CommandFailedException("cannot set a quota under the path: " + Quota.ROOT);
+            throw new CommandException("cannot set a quota under the path: " + Quota.ROOT);
         }
         if (flag.equalsIgnoreCase("n") && value <= 0) {
-            throw new CommandFailedException("the num quota must be greater than zero");
+            throw new CommandException("the num quota must be greater than zero");
         }
         if (flag.equalsIgnoreCase("b") && value < 0) {
-            throw new CommandFailedException("the bytes quota must be greater than or equal to zero");
+            throw new CommandException("the bytes quota must be greater than or equal to zero");
         }
         new Quota(path, shell).set(flag, value);
         new Output(shell).silent(json -> json.text("path", path));

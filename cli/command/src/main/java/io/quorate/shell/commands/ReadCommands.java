@@ -1,13 +1,13 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
+import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
@@ -28,18 +28,13 @@ final class ReadCommands {
         Flag watch = Flag.of("w", "leave a watch");
         return List.of(
                 Command.named("get", "[-s] [-w] [-b] [-x] path")
-                        .words(1, Command.ANY)
                         .flag(stat)
                         .flag(watch)
                         .flag("b", "as base64")
                         .flag("x", "as a hexadecimal dump")
                         .does("show the data of a znode", ReadCommands::get),
-                Command.named("stat", "[-w] path")
-                        .words(1, Command.ANY)
-                        .flag(watch)
-                        .does("show the stat of a znode", ReadCommands::stat),
+                Command.named("stat", "[-w] path").flag(watch).does("show the stat of a znode", ReadCommands::stat),
                 Command.named("getAllChildrenNumber", "path")
-                        .words(1)
                         .examples("getAllChildrenNumber /app")
                         .does("count all znodes below a znode", ReadCommands::getAllChildrenNumber),
                 Command.named("getEphemerals", "path")
@@ -54,7 +49,6 @@ final class ReadCommands {
         Flag unpack = Flag.of("z", "unpack gzip and zlib data");
         return List.of(
                 Command.named("get", "[-s] [-R] [-b|-x|-j] [-z] [-w] path...")
-                        .words(1, Command.ANY)
                         .flag("s", "show the stat too")
                         .flag("R", "also of all znodes below them")
                         .flag("b", "as base64")
@@ -65,7 +59,6 @@ final class ReadCommands {
                         .examples("get /app/greeting", "get -s /app/greeting", "get -R /app")
                         .does("show the data of znodes", ReadCommands::get),
                 Command.named("cat", "[-z] path...")
-                        .words(1, Command.ANY)
                         .flag(unpack)
                         .examples("cat /app/config > app.properties")
                         .does(
@@ -73,7 +66,6 @@ final class ReadCommands {
                                 (arguments, shell) ->
                                         Failures.forEachPath(arguments, 0, shell, path -> cat(path, arguments, shell))),
                 Command.named("stat", "[-w] path...")
-                        .words(1, Command.ANY)
                         .flag("w", "leave a watch")
                         .examples("stat /app")
                         .does("show type, size, versions and times of znodes", ReadCommands::stat));
@@ -137,7 +129,7 @@ final class ReadCommands {
     private static byte[] unpacked(String path, byte[] data) {
         byte[] unpacked = DataForms.unpacked(data);
         if (unpacked == null) {
-            throw new CommandFailedException("The data of " + path + " are damaged, or too large when unpacked.");
+            throw new CommandException("The data of " + path + " are damaged, or too large when unpacked.");
         }
         return unpacked;
     }
@@ -180,7 +172,7 @@ final class ReadCommands {
                 .sorted()
                 .toList();
         if (shell.printsJson()) {
-            shell.say(json -> json.texts("ephemerals", found));
+            shell.say(json -> json.list("ephemerals", found));
         } else {
             new Output(shell).names(found);
         }

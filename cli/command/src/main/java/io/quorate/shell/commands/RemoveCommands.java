@@ -3,12 +3,12 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
 import io.quorate.protocol.client.Request;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.MultiPipeline;
 import io.quorate.subtree.Omissions;
@@ -25,11 +25,9 @@ final class RemoveCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("delete", "[-v version] path")
-                        .words(1, Command.ANY)
                         .flag(WriteCommands.VERSION)
                         .does("delete a znode", RemoveCommands::remove),
                 Command.named("deleteall", "path [-b batch size]")
-                        .words(1, Command.ANY)
                         .flag("b", "size", "znodes per request (1000); 0: one by one")
                         .does("delete a znode and all below it", RemoveCommands::deleteAllForZkCli));
     }
@@ -37,19 +35,16 @@ final class RemoveCommands {
     static List<Command> own() {
         return List.of(
                 Command.named("rm", "[-r] [-f] [-v version] path...")
-                        .words(1, Command.ANY)
                         .flag("r", "recursive; at a terminal it asks first")
                         .flag("f", "do not ask, and ignore missing znodes")
                         .flag(WriteCommands.VERSION)
                         .examples("rm /app/a /app/b", "rm -r /app")
                         .does("delete znodes; with -r also all below them", RemoveCommands::remove),
                 Command.named("delete", "[-v version] path...")
-                        .words(1, Command.ANY)
                         .flag(WriteCommands.VERSION)
                         .examples("delete /app/a /app/b")
                         .does("delete znodes without children", RemoveCommands::remove),
                 Command.named("deleteall", "[-b batch size] path...")
-                        .words(1, Command.ANY)
                         .flag("b", "size", "znodes per request (1000)")
                         .examples("deleteall /app")
                         .does(
@@ -111,7 +106,7 @@ final class RemoveCommands {
     /// The root of a chroot can be deleted, but then the shell has no root.
     private static void refuseRoot(String path) {
         if (path.equals("/")) {
-            throw new CommandFailedException("The root cannot be deleted. Name znodes below it.");
+            throw new CommandException("The root cannot be deleted. Name znodes below it.");
         }
     }
 
@@ -141,7 +136,7 @@ final class RemoveCommands {
             }
             multis.finish();
         } catch (RequestException e) {
-            throw new CommandFailedException(
+            throw new CommandException(
                     "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.of(e));
         } finally {
             client.awaitEvents();

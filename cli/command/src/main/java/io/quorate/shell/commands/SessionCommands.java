@@ -1,8 +1,8 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.LineSplitter;
 import io.quorate.shell.session.ShellSession;
@@ -19,27 +19,21 @@ public final class SessionCommands {
                         .words(0, 1)
                         .examples("connect", "connect zk2.example.com:2181")
                         .does("open a new session, with another server or the same", SessionCommands::connect),
-                Command.named("close", "").words(0).does("end the session", (ignored, shell) -> shell.disconnect()),
-                Command.named("quit", "").words(0).does("end the session and leave", (ignored, shell) -> shell.quit()),
-                Command.named("exit", "").words(0).does("the same as quit", (ignored, shell) -> shell.quit()),
-                Command.named("history", "").words(0).does("show the last commands", SessionCommands::history),
+                Command.named("close", "").does("end the session", (ignored, shell) -> shell.disconnect()),
+                Command.named("quit", "").does("end the session and leave", (ignored, shell) -> shell.quit()),
+                Command.named("exit", "").does("the same as quit", (ignored, shell) -> shell.quit()),
+                Command.named("history", "").does("show the last commands", SessionCommands::history),
                 Command.named("redo", "cmdno")
-                        .words(1)
                         .examples("redo 3")
                         .does("repeat a command of the history", SessionCommands::redo),
                 Command.named("help", "[command]")
-                        .words(0, 1)
                         .examples("help get")
                         .does("explain all commands, or one", SessionCommands::help),
-                Command.named("version", "").words(0).does("show the version of this shell", SessionCommands::version));
+                Command.named("version", "").does("show the version of this shell", SessionCommands::version));
     }
 
     private static void connect(Arguments arguments, ShellSession shell) throws InterruptedException {
-        if (arguments.count() == 0) {
-            shell.reconnect();
-        } else {
-            shell.connect(arguments.word(0));
-        }
+        shell.connect(arguments.count() == 0 ? shell.servers() : arguments.word(0));
     }
 
     private static void history(Arguments arguments, ShellSession shell) {
@@ -70,13 +64,13 @@ public final class SessionCommands {
             throw Commands.unknown(arguments.word(0));
         }
         if (command == null) {
-            throw new CommandFailedException("There is no command " + arguments.word(0) + "; `help` lists them all.");
+            throw new CommandException("There is no command " + arguments.word(0) + "; `help` lists them all.");
         }
         if (shell.printsJson()) {
             shell.say(json -> json.text("name", command.name())
                     .text("usage", command.usage().strip())
                     .text("meaning", command.meaning())
-                    .texts("examples", command.examples()));
+                    .list("examples", command.examples()));
             return;
         }
         shell.out().println(command.usage());

@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.CreateMode;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
 import io.quorate.model.Acl;
 import io.quorate.protocol.client.Request;
@@ -9,7 +10,6 @@ import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.FailureAdvice;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.LineSplitter;
 import io.quorate.shell.session.ShellSession;
@@ -24,18 +24,16 @@ final class TransactionCommand {
             operation(
                     "create",
                     "[-e] [-s] [-c] [-t ttl] path [data] [acl]",
-                    1,
-                    3,
                     List.of(Flag.of("e", ""), Flag.of("s", ""), Flag.of("c", ""), new Flag("t", "ttl", ""))),
-            operation("set", "[-v version] path data", 2, 2, List.of(WriteCommands.VERSION)),
-            operation("rm", "[-v version] path", 1, 1, List.of(WriteCommands.VERSION)),
-            operation("delete", "[-v version] path", 1, 1, List.of(WriteCommands.VERSION)),
-            operation("check", "[-v version] path", 1, 1, List.of(WriteCommands.VERSION)));
+            operation("set", "[-v version] path data", List.of(WriteCommands.VERSION)),
+            operation("rm", "[-v version] path", List.of(WriteCommands.VERSION)),
+            operation("delete", "[-v version] path", List.of(WriteCommands.VERSION)),
+            operation("check", "[-v version] path", List.of(WriteCommands.VERSION)));
 
     private TransactionCommand() {}
 
-    private static Command operation(String name, String syntax, int required, int most, List<Flag> flags) {
-        return Command.named(name, syntax).words(required, most).flags(flags).does("", (arguments, shell) -> {});
+    private static Command operation(String name, String syntax, List<Flag> flags) {
+        return Command.named(name, syntax).flags(flags).does("", (arguments, shell) -> {});
     }
 
     static List<Command> all() {
@@ -76,7 +74,7 @@ final class TransactionCommand {
                 .done(
                         "Applied " + Sentences.count(lines.size(), "operation")
                                 + (created.isEmpty() ? "" : ", created " + String.join(" ", created)),
-                        json -> json.number("operations", lines.size()).texts("created", created));
+                        json -> json.number("operations", lines.size()).list("created", created));
     }
 
     /// The operation that failed, if only one has the path of the failure.
@@ -97,12 +95,14 @@ final class TransactionCommand {
         Command operation = OPERATIONS.stream()
                 .filter(command -> command.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailedException(
+                .orElseThrow(() -> new CommandException(
                         "`" + line.strip() + "` cannot be part of a transaction; expected create, set, rm or check"));
         Arguments arguments = Arguments.parse(operation, words.subList(1, words.size()), shell.currentZnode());
         return switch (name) {
             case "create" -> creation(arguments, shell);
-            case "set" -> new Request.SetData(arguments.path(0), bytes(arguments.word(1)), arguments.version());
+            case "set" ->
+                new Request.SetData(
+                        arguments.path(0), arguments.word(1).getBytes(StandardCharsets.UTF_8), arguments.version());
             case "check" -> new Request.Check(arguments.path(0), arguments.version());
             default -> new Request.Delete(arguments.path(0), arguments.version());
         };
@@ -117,13 +117,9 @@ final class TransactionCommand {
         return new Request.Create(
                 mode.op(),
                 path,
-                data == null ? null : bytes(data),
+                data == null ? null : data.getBytes(StandardCharsets.UTF_8),
                 new ArrayList<>(list),
                 mode.flags(),
                 CreateModes.ttlMillis(arguments, shell));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

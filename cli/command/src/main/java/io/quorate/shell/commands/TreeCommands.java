@@ -1,10 +1,11 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.CommandException;
+import io.quorate.command.Ranking;
 import io.quorate.model.ZnodePath;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
@@ -28,24 +29,20 @@ final class TreeCommands {
         Flag regex = Flag.of("E", "it is a regular expression");
         return List.of(
                 Command.named("tree", "[-d depth] path")
-                        .words(1)
                         .flag("d", "depth", "number of levels")
                         .examples("tree -d 2 /app")
                         .does("draw a subtree", TreeCommands::tree),
                 Command.named("du", "path")
-                        .words(1)
                         .examples("du /")
                         .does(
                                 "show the number of znodes and bytes below each child, the largest first",
                                 TreeCommands::du),
                 Command.named("find", "[-i] [-E] path name")
-                        .words(2)
                         .flag(ignoreCase)
                         .flag(regex)
                         .examples("find / 'lock-*'", "find -E / 'host-[0-9]+'")
                         .does("list the znodes below a path by name; * and ? are wildcards", TreeCommands::find),
                 Command.named("grep", "[-i] [-E] text path")
-                        .words(2)
                         .flag(ignoreCase)
                         .flag(regex)
                         .examples("grep -i timeout /app")
@@ -161,8 +158,7 @@ final class TreeCommands {
             return Pattern.compile(
                     expression, arguments.has("i") ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
         } catch (PatternSyntaxException e) {
-            throw new CommandFailedException(
-                    "\"" + expression + "\" is not a regular expression: " + e.getDescription());
+            throw new CommandException("\"" + expression + "\" is not a regular expression: " + e.getDescription());
         }
     }
 

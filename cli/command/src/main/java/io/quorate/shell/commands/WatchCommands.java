@@ -4,10 +4,10 @@ import io.quorate.client.PersistentWatch;
 import io.quorate.client.RequestException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchKind;
+import io.quorate.command.CommandException;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -33,17 +33,15 @@ final class WatchCommands {
                                 "addWatch",
                                 "[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - default is"
                                         + " PERSISTENT_RECURSIVE")
-                        .words(1)
+                        .words(1, 1)
                         .flag("m", "mode", "PERSISTENT or PERSISTENT_RECURSIVE")
                         .examples("addWatch /app")
                         .does("set a persistent watch", WatchCommands::addWatch),
                 Command.named("watch", "[-n count] path")
-                        .words(1)
                         .flag("n", "count", "stop after this number of changes")
                         .examples("watch /app", "watch -n 1 /app/ready")
                         .does("print changes of a subtree as they happen, until Ctrl-C", WatchCommands::watch),
                 Command.named("removewatches", "path [-c|-d|-a] [-l]")
-                        .words(1)
                         .flag("c", "of the children")
                         .flag("d", "of the data")
                         .flag("p", "persistent ones")
@@ -88,7 +86,7 @@ final class WatchCommands {
                     printEvent(event, shell);
                     left--;
                 } else if (shell.state().isFinal()) {
-                    throw new CommandFailedException("The session has ended: " + shell.state());
+                    throw new CommandException("The session has ended: " + shell.state());
                 }
                 long unseen = missed.getAndSet(0);
                 if (unseen > 0) {

@@ -30,14 +30,12 @@ final class WriteCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]")
-                        .words(1, Command.ANY)
                         .flag("s", "sequential: append a number to its name")
                         .flag("e", "ephemeral: deleted when this session ends")
                         .flag("c", "container: deleted after its last child")
                         .flag("t", "ttl", "deleted if it does not change for this many milliseconds")
                         .does("create a znode", WriteCommands::create),
                 Command.named("set", "path data [-s] [-v version] [-b]")
-                        .words(2, Command.ANY)
                         .flag("s", "show the new stat")
                         .flag(VERSION)
                         .flag("b", "the data are base64")
@@ -62,7 +60,6 @@ final class WriteCommands {
                                 "create -f app.properties /app/config")
                         .does("create a znode", WriteCommands::create),
                 Command.named("touch", "path...")
-                        .words(1, Command.ANY)
                         .examples("touch /app/reload")
                         .does(
                                 "create empty znodes; write existing ones unchanged, which fires their watches",

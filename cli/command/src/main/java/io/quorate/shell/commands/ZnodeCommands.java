@@ -1,9 +1,9 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
+import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import java.util.List;
 
@@ -14,10 +14,9 @@ final class ZnodeCommands {
     static List<Command> all() {
         return List.of(
                 Command.named("cd", "[path]")
-                        .words(0, 1)
                         .examples("cd /app", "cd ..", "cd")
                         .does("change the current znode", ZnodeCommands::changeZnode),
-                Command.named("pwd", "").words(0).does("show the current znode", (ignored, shell) -> {
+                Command.named("pwd", "").does("show the current znode", (ignored, shell) -> {
                     String path = String.valueOf(shell.currentZnode());
                     new Output(shell).result(path, json -> json.text("path", path));
                 }));
@@ -27,7 +26,7 @@ final class ZnodeCommands {
         String path = arguments.count() == 0 ? "/" : arguments.path(0);
         Client client = shell.client();
         if (shell.await(client.exists(path, false)).isEmpty()) {
-            throw new CommandFailedException("There is no znode " + path + ".");
+            throw new CommandException("There is no znode " + path + ".");
         }
         shell.changeZnode(path);
     }

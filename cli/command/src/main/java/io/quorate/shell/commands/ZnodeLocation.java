@@ -1,9 +1,9 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
+import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.shell.session.Arguments;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ZnodePaths;
 import java.util.Optional;
@@ -32,13 +32,13 @@ record ZnodeLocation(Client client, @Nullable String servers, String path) imple
         return at(remote.group(1), path, shell);
     }
 
-    /// @throws CommandFailedException if no server can be reached
+    /// @throws CommandException if no server can be reached
     static ZnodeLocation at(String servers, String path, ShellSession shell) throws InterruptedException {
         Client client = shell.openClient(servers);
         if (!client.awaitConnected(CONNECT_MILLIS).isConnected()) {
             String reasons = client.unanswered();
             client.close();
-            throw new CommandFailedException(
+            throw new CommandException(
                     "No server of " + servers + " replies" + (reasons.isEmpty() ? "." : ": " + reasons));
         }
         return new ZnodeLocation(client, servers, path);

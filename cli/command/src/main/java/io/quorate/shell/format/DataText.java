@@ -2,6 +2,7 @@ package io.quorate.shell.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /// Formats the data of znodes.
 public final class DataText {
@@ -10,8 +11,9 @@ public final class DataText {
 
     private DataText() {}
 
-    public static String text(byte[] data) {
-        return new String(data, StandardCharsets.UTF_8);
+    /// Empty for a znode without data.
+    public static String text(byte @Nullable [] data) {
+        return data == null ? "" : new String(data, StandardCharsets.UTF_8);
     }
 
     /// A hex dump: sixteen bytes per row, with printable ASCII characters.

@@ -51,10 +51,16 @@ public final class JsonLine {
         return this;
     }
 
-    public JsonLine texts(String name, Collection<String> values) throws IOException {
+    public JsonLine bool(String name, boolean value) throws IOException {
+        out.writeBooleanField(name, value);
+        return this;
+    }
+
+    /// @param values strings or numbers
+    public JsonLine list(String name, Collection<?> values) throws IOException {
         out.writeArrayFieldStart(name);
-        for (String value : values) {
-            out.writeString(value);
+        for (Object value : values) {
+            out.writeObject(value);
         }
         out.writeEndArray();
         return this;

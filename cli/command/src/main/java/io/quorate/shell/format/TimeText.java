@@ -3,6 +3,7 @@ package io.quorate.shell.format;
 import io.quorate.command.Sentences;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -18,6 +19,23 @@ public final class TimeText {
     /// In the user's time zone.
     public static String of(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
+    }
+
+    /// With the seconds, also at the full minute.
+    public static String of(LocalTime time) {
+        return DateTimeFormatter.ISO_LOCAL_TIME.format(time.withNano(0));
+    }
+
+    /// The two largest units, such as `3d 4h`.
+    public static String duration(long millis) {
+        Duration time = Duration.ofMillis(millis);
+        if (time.toDays() > 0) {
+            return time.toDays() + "d " + time.toHoursPart() + "h";
+        }
+        if (time.toHours() > 0) {
+            return time.toHours() + "h " + time.toMinutesPart() + "m";
+        }
+        return time.toMinutes() > 0 ? time.toMinutes() + "m " + time.toSecondsPart() + "s" : millis / 1000 + "s";
     }
 
     /// The form of `Date.toString`, which ZooKeeper's tools print.

@@ -1,10 +1,12 @@
 package io.quorate.shell.session;
 
 import io.quorate.client.ZnodePath;
+import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The words after the name of a command. Flags can be anywhere before a word `--`.
@@ -20,18 +22,19 @@ public final class Arguments {
     }
 
     /// @param currentZnode to which paths are relative; null: only absolute paths are valid
-    /// @throws CommandFailedException with the error and the usage of the command
+    /// @throws CommandException with the error and the usage of the command
     public static Arguments parse(Command command, List<String> words, @Nullable String currentZnode) {
         Arguments arguments = new Arguments(command, currentZnode);
         arguments.read(words);
         int count = arguments.words.size();
-        if (count < command.required()) {
+        Command.WordLimits limits = command.words();
+        if (count < limits.min()) {
             throw currentZnode == null
-                    ? new CommandFailedException(command.usage())
+                    ? new CommandException(command.usage())
                     : arguments.wrong("`" + command.name() + "` needs more arguments.");
         }
-        if (count > command.maxWords() && currentZnode != null) {
-            throw arguments.wrong("Too many arguments: " + String.join(" ", arguments.from(command.maxWords()))
+        if (count > limits.max() && currentZnode != null) {
+            throw arguments.wrong("Too many arguments: " + String.join(" ", arguments.from(limits.max()))
                     + ". Quote an argument that contains blanks.");
         }
         return arguments;
@@ -77,7 +80,7 @@ public final class Arguments {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException ignored) {
-            throw new CommandFailedException(otherwise);
+            throw new CommandException(otherwise);
         }
     }
 
@@ -111,22 +114,20 @@ public final class Arguments {
     }
 
     public static String path(String word) {
-        try {
-            ZnodePath.check(word);
-            return word;
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailedException(String.valueOf(e.getMessage()));
-        }
+        return checked(word, ZnodePath::check);
     }
 
     /// The word at `index` as the beginning of a sequential znode's path.
     public String pathPrefix(int index) {
-        String path = RelativePath.resolvePrefix(currentZnode, words.get(index));
+        return checked(RelativePath.resolvePrefix(currentZnode, words.get(index)), ZnodePath::checkPrefix);
+    }
+
+    private static String checked(String path, Consumer<String> check) {
         try {
-            ZnodePath.checkPrefix(path);
+            check.accept(path);
             return path;
         } catch (IllegalArgumentException e) {
-            throw new CommandFailedException(String.valueOf(e.getMessage()));
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -136,18 +137,14 @@ public final class Arguments {
     }
 
     /// An exception with an error and the usage of the command.
-    public CommandFailedException wrong(String what) {
+    public CommandException wrong(String what) {
         if (currentZnode == null) {
-            return new CommandFailedException(what + System.lineSeparator() + command.usage());
+            return new CommandException(what + System.lineSeparator() + command.usage());
         }
-        StringBuilder text = new StringBuilder(what)
-                .append(System.lineSeparator())
-                .append("Usage: ")
-                .append(command.usage().strip());
-        for (String example : command.examples()) {
-            text.append(System.lineSeparator()).append("Example: ").append(example);
-        }
-        return new CommandFailedException(text.toString());
+        List<String> lines =
+                new ArrayList<>(List.of(what, "Usage: " + command.usage().strip()));
+        command.examples().forEach(example -> lines.add("Example: " + example));
+        return new CommandException(String.join(System.lineSeparator(), lines));
     }
 
     private void read(List<String> from) {
@@ -176,19 +173,19 @@ public final class Arguments {
     private boolean looksLikeFlags(String word) {
         return word.length() > 1
                 && word.charAt(0) == '-'
-                && (flag(word.substring(1, 2)) != null || !Character.isDigit(word.charAt(1)));
+                && (command.flag(word.substring(1, 2)) != null || !Character.isDigit(word.charAt(1)));
     }
 
     /// Flags of one letter can share a dash, and a value can follow its flag without a blank (`-sR`, `-v5`).
     ///
     /// @return the flag whose value is the next word, or null
     private @Nullable Flag readFlags(String word) {
-        Flag whole = flag(word.substring(1));
+        Flag whole = command.flag(word.substring(1));
         if (whole != null) {
             return readFlag(whole, "");
         }
         for (int i = 1; i < word.length(); i++) {
-            Flag flag = flag(word.substring(i, i + 1));
+            Flag flag = command.flag(word.substring(i, i + 1));
             if (flag == null) {
                 throw wrong(
                         currentZnode == null
@@ -218,14 +215,5 @@ public final class Arguments {
     /// The values of a repeated flag are joined by a comma.
     private void put(Flag flag, String value) {
         flags.merge(flag.name(), value, (first, second) -> first.isEmpty() ? second : first + "," + second);
-    }
-
-    private @Nullable Flag flag(String name) {
-        for (Flag flag : command.flags()) {
-            if (flag.name().equals(name)) {
-                return flag;
-            }
-        }
-        return null;
     }
 }

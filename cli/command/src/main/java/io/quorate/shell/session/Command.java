@@ -1,29 +1,32 @@
 package io.quorate.shell.session;
 
+import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// One command of the shell.
 ///
 /// @param syntax the arguments; also printed when they are wrong
-/// @param required the least number of words that are not flags
-/// @param maxWords the largest number of them; {@link #ANY} in commands that ignore further ones
+/// @param limits null if the syntax shows how many words the command takes
 /// @param examples lines to type, for the help
 public record Command(
         String name,
         String syntax,
         String meaning,
-        int required,
-        int maxWords,
+        @Nullable WordLimits limits,
         List<Flag> flags,
         List<String> examples,
         Action action) {
     public static final int ANY = Integer.MAX_VALUE;
 
-    /// What a command does. Failures are a {@link CommandFailedException} or come from the client.
+    /// What a command does. Failures are a {@link CommandException} or come from the client.
     public interface Action {
         void run(Arguments arguments, ShellSession shell) throws InterruptedException;
     }
+
+    /// How many words, other than flags, a command takes. `zkCli.sh` ignores further ones.
+    public record WordLimits(int min, int max) {}
 
     public Command {
         flags = List.copyOf(flags);
@@ -39,27 +42,44 @@ public record Command(
         return name + " " + syntax;
     }
 
-    /// By default, a command has no flags and takes any number of words.
+    /// The syntax without flags and their values, such as `path`, `[data]` or `path...`.
+    public List<String> wordNames() {
+        String words = syntax.replaceAll("\\[-[^]]*]|(?<!\\S)-\\S+ \\S+", "").strip();
+        return words.isEmpty() ? List.of() : List.of(words.split(" +", -1));
+    }
+
+    WordLimits words() {
+        List<String> names = wordNames();
+        int required =
+                (int) names.stream().filter(word -> !word.startsWith("[")).count();
+        return limits != null ? limits : new WordLimits(required, syntax.contains("...") ? ANY : names.size());
+    }
+
+    public @Nullable Flag flag(String flagName) {
+        for (Flag flag : flags) {
+            if (flag.name().equals(flagName)) {
+                return flag;
+            }
+        }
+        return null;
+    }
+
+    /// By default, a command has no flags.
     public static final class Builder {
         private final String name;
         private final String syntax;
         private final List<Flag> flags = new ArrayList<>();
         private List<String> examples = List.of();
-        private int required;
-        private int maxWords = ANY;
+        private @Nullable WordLimits limits;
 
         private Builder(String name, String syntax) {
             this.name = name;
             this.syntax = syntax;
         }
 
-        public Builder words(int count) {
-            return words(count, count);
-        }
-
+        /// For a command that takes more or fewer words than its syntax shows.
         public Builder words(int min, int max) {
-            required = min;
-            maxWords = max;
+            limits = new WordLimits(min, max);
             return this;
         }
 
@@ -86,7 +106,7 @@ public record Command(
         }
 
         public Command does(String meaning, Action action) {
-            return new Command(name, syntax, meaning, required, maxWords, flags, examples, action);
+            return new Command(name, syntax, meaning, limits, flags, examples, action);
         }
     }
 }

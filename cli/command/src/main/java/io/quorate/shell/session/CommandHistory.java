@@ -1,5 +1,6 @@
 package io.quorate.shell.session;
 
+import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,11 +55,11 @@ public final class CommandHistory {
     public String redo(int number) {
         int index = number - forgotten;
         if (index < 0 || index >= lines.size()) {
-            throw new CommandFailedException("Command index out of range");
+            throw new CommandException("Command index out of range");
         }
         String line = lines.get(index);
         if (line.strip().equals("redo") || line.strip().startsWith("redo ")) {
-            throw new CommandFailedException("No redoing redos");
+            throw new CommandException("No redoing redos");
         }
         lines.removeLast();
         lines.add(line);

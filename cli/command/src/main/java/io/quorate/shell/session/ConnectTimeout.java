@@ -4,6 +4,7 @@ import io.quorate.client.Client;
 import io.quorate.client.ConnectString;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.ServerAddress;
+import io.quorate.command.CommandException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +18,7 @@ public record ConnectTimeout(int millis, boolean persistent) {
 
     private static final int GLANCE_MILLIS = 20;
 
-    /// @throws CommandFailedException with the reason for each server, if none accepts the session
+    /// @throws CommandException with the reason for each server, if none accepts the session
     void await(Client client, ConnectString target) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
@@ -27,11 +28,11 @@ public record ConnectTimeout(int millis, boolean persistent) {
                 return;
             }
             if (state == ConnectionState.AUTH_FAILED) {
-                throw new CommandFailedException("The server rejected the credentials.");
+                throw new CommandException("The server rejected the credentials.");
             }
             boolean impatient = !persistent && client.server() == null;
             if (state.isFinal() || leftMillis <= 0 || (impatient && client.allServersDown())) {
-                throw new CommandFailedException(explain(client, target.servers()));
+                throw new CommandException(explain(client, target.servers()));
             }
         }
     }

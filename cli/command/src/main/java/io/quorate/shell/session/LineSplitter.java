@@ -1,5 +1,6 @@
 package io.quorate.shell.session;
 
+import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +11,7 @@ public final class LineSplitter {
     /// As in a POSIX shell, `\"` and `\\` are escapes in double quotes, and other backslashes are data. `zkCli.sh`
     /// has no escapes. A quote within a word is data, so that JSON without blanks needs no quotes.
     ///
-    /// @throws CommandFailedException if a quote is not closed, or (not in `zkCli.sh`) is not followed by a blank
+    /// @throws CommandException if a quote is not closed, or (not in `zkCli.sh`) is not followed by a blank
     public static List<String> split(String line, ShellStyle style) {
         boolean own = style == ShellStyle.QUORATE;
         List<String> words = new ArrayList<>();
@@ -48,10 +49,10 @@ public final class LineSplitter {
 
     private static void checkEnd(String line, int start, int end, boolean needsBlank) {
         if (end == line.length()) {
-            throw new CommandFailedException("Quote without an end: " + line.substring(start));
+            throw new CommandException("Quote without an end: " + line.substring(start));
         }
         if (needsBlank && end + 1 < line.length() && !Character.isWhitespace(line.charAt(end + 1))) {
-            throw new CommandFailedException("No blank after the end of a quote: " + line.substring(start)
+            throw new CommandException("No blank after the end of a quote: " + line.substring(start)
                     + " (for data with a quote, use the other kind of quotes)");
         }
     }

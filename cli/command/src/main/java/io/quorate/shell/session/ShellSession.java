@@ -7,6 +7,8 @@ import io.quorate.client.ConnectionState;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.client.WatchEvent;
+import io.quorate.command.CommandException;
+import io.quorate.command.Credentials;
 import io.quorate.command.PrintableText;
 import io.quorate.probe.Probe;
 import io.quorate.shell.format.JsonLine;
@@ -175,7 +177,7 @@ public final class ShellSession implements AutoCloseable {
     /// The current session. `quorate shell` waits for its connection, and opens a session if there was none yet or if
     /// the last one has expired.
     ///
-    /// @throws CommandFailedException if there is no session, or no connection in time
+    /// @throws CommandException if there is no session, or no connection in time
     public Client client() throws InterruptedException {
         Client open = client;
         if (style == ShellStyle.QUORATE) {
@@ -183,7 +185,7 @@ public final class ShellSession implements AutoCloseable {
                 open = open(servers);
                 client = open;
             } else if (open.state().isFinal()) {
-                throw new CommandFailedException("There is no session; `connect` opens one.");
+                throw new CommandException("There is no session; `connect` opens one.");
             }
             patience.await(open, ConnectString.parse(servers));
         } else if (open == null || open.state().isFinal()) {
@@ -191,14 +193,14 @@ public final class ShellSession implements AutoCloseable {
             if (open != null && open.state() != ConnectionState.CLOSED) {
                 err.println("The last session ended as " + open.state() + "; `connect` begins a new one.");
             }
-            throw new CommandFailedException("");
+            throw new CommandException("");
         }
         return open;
     }
 
     /// Names the servers for the first command, which opens the session.
     ///
-    /// @throws CommandFailedException if the connect string is invalid
+    /// @throws CommandException if the connect string is invalid
     public void expect(String to) {
         settingsFor(to);
         servers = to;
@@ -210,7 +212,7 @@ public final class ShellSession implements AutoCloseable {
         client = open;
         try {
             GREETING.await(open, ConnectString.parse(servers));
-        } catch (CommandFailedException e) {
+        } catch (CommandException e) {
             eventLines.markDisconnectReported();
             err.println(e.getMessage() + (open.state().isFinal() ? "" : ". Still trying."));
         }
@@ -235,7 +237,7 @@ public final class ShellSession implements AutoCloseable {
         Client next = open(to);
         try {
             patience.await(next, ConnectString.parse(to));
-        } catch (CommandFailedException | InterruptedException e) {
+        } catch (CommandException | InterruptedException e) {
             next.close();
             credentials.clear();
             credentials.addAll(kept);
@@ -262,7 +264,7 @@ public final class ShellSession implements AutoCloseable {
         try {
             return settings.apply(ConnectString.parse(to));
         } catch (IllegalArgumentException e) {
-            throw new CommandFailedException(String.valueOf(e.getMessage()));
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -277,7 +279,7 @@ public final class ShellSession implements AutoCloseable {
         if (style == ShellStyle.QUORATE) {
             try {
                 patience.await(opened, ConnectString.parse(to));
-            } catch (CommandFailedException | InterruptedException e) {
+            } catch (CommandException | InterruptedException e) {
                 opened.close();
                 throw e;
             }
@@ -285,15 +287,15 @@ public final class ShellSession implements AutoCloseable {
         return opened;
     }
 
-    public void reconnect() throws InterruptedException {
-        connect(servers);
-    }
-
     public void disconnect() {
         Client open = client;
         if (open != null) {
             open.close();
-            settle(open);
+            try {
+                open.awaitEvents();
+            } catch (InterruptedException ignored) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -315,7 +317,7 @@ public final class ShellSession implements AutoCloseable {
 
     /// Adds an identity, as `user:password`, to the session that is opened next.
     ///
-    /// @throws CommandFailedException if it does not have this form
+    /// @throws CommandException if it does not have this form
     public void authenticateAs(String pair) {
         credentials.add(Credentials.parse(pair));
     }
@@ -369,14 +371,6 @@ public final class ShellSession implements AutoCloseable {
 
     private void notice(String text) {
         notices.accept(terminal ? PrintableText.lines(text) : text);
-    }
-
-    private static void settle(Client open) {
-        try {
-            open.awaitEvents();
-        } catch (InterruptedException ignored) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /// Closes the session without printing its events.

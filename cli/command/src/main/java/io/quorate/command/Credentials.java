@@ -1,5 +1,7 @@
-package io.quorate.shell.session;
+package io.quorate.command;
 
+import io.quorate.auth.Authentication;
+import io.quorate.auth.DigestScheme;
 import io.quorate.client.Client;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -10,14 +12,14 @@ public record Credentials(String scheme, byte[] secret) {
 
     /// Reads `user:password`, also with the scheme before it (`digest:user:password`).
     ///
-    /// @throws CommandFailedException without the secret
+    /// @throws CommandException without the secret
     public static Credentials parse(String text) {
         String prefix = DIGEST + ":";
         String pair = text.startsWith(prefix) && text.indexOf(':', prefix.length()) >= 0
                 ? text.substring(prefix.length())
                 : text;
         if (pair.indexOf(':') < 1) {
-            throw new CommandFailedException("The credentials do not have the form user:password.");
+            throw new CommandException("The credentials do not have the form user:password.");
         }
         return new Credentials(DIGEST, pair.getBytes(StandardCharsets.UTF_8));
     }
@@ -29,5 +31,12 @@ public record Credentials(String scheme, byte[] secret) {
     @Override
     public String toString() {
         return scheme;
+    }
+
+    /// `user:hash`, the id that stands for `user:password` in an ACL of the scheme `digest`.
+    public static String digestId(String pair) {
+        var accepted = (Authentication.Accepted)
+                new DigestScheme("SHA1", "").authenticate(pair.getBytes(StandardCharsets.UTF_8), "");
+        return accepted.identities().getFirst().id();
     }
 }

@@ -1,0 +1,87 @@
+package io.quorate.command;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// A command of `quorate`. A {@link CommandException} ends it with its sentence on standard error.
+public abstract class Subcommand implements Callable<Integer> {
+    /// The exit code for invalid arguments.
+    public static final int INVALID = 2;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    private boolean blamesArguments;
+    private @Nullable BufferedReader answers;
+
+    /// Returns the exit code.
+    protected abstract int run() throws IOException, InterruptedException;
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        try {
+            return run();
+        } catch (CommandException e) {
+            return fail(blamesArguments ? INVALID : e.exitCode(), e.sentence());
+        } finally {
+            out().flush();
+        }
+    }
+
+    /// While this is on, every {@link CommandException} gives the exit code {@link #INVALID}.
+    protected final void blameArguments(boolean on) {
+        blamesArguments = on;
+    }
+
+    protected final CommandLine commandLine() {
+        return spec.commandLine();
+    }
+
+    protected PrintWriter out() {
+        return commandLine().getOut();
+    }
+
+    protected final PrintWriter err() {
+        return commandLine().getErr();
+    }
+
+    protected final void say(String line) {
+        out().println(line);
+    }
+
+    protected final void warn(String line) {
+        err().println(line);
+    }
+
+    protected final int fail(int exitCode, String sentence) {
+        warn(sentence);
+        return exitCode;
+    }
+
+    /// Asks before something is changed. True for `y` and `yes`; false at the end of the input.
+    protected final boolean confirms() {
+        return String.valueOf(ask("Do it? [y/N] ")).strip().matches("(?i)y|yes");
+    }
+
+    /// Blocks for a line of standard input; null at its end.
+    protected final @Nullable String ask(String question) {
+        out().append(question).flush();
+        if (answers == null) {
+            answers = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+        }
+        try {
+            return answers.readLine();
+        } catch (IOException ignored) {
+            // Standard input is closed.
+            return null;
+        }
+    }
+}

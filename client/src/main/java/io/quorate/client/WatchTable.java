@@ -26,12 +26,6 @@ final class WatchTable {
 
     private final Map<Kind, Set<String>> paths = new EnumMap<>(Kind.class);
 
-    WatchTable() {
-        for (Kind kind : Kind.values()) {
-            paths.put(kind, new HashSet<>());
-        }
-    }
-
     synchronized void add(Kind kind, String path) {
         of(kind).add(path);
     }
@@ -85,7 +79,7 @@ final class WatchTable {
     /// the events that this client has missed.
     synchronized List<Request.SetWatches> restore(long lastZxid) {
         List<Request.SetWatches> batches = new ArrayList<>();
-        Map<Kind, List<String>> batch = emptyBatch();
+        Map<Kind, List<String>> batch = new EnumMap<>(Kind.class);
         int bytes = 0;
         for (Kind kind : Kind.values()) {
             for (String path : of(kind)) {
@@ -93,7 +87,7 @@ final class WatchTable {
                 batch.computeIfAbsent(kind, ignored -> new ArrayList<>()).add(path);
                 if (bytes >= BATCH_BYTES) {
                     batches.add(request(lastZxid, batch));
-                    batch = emptyBatch();
+                    batch = new EnumMap<>(Kind.class);
                     bytes = 0;
                 }
             }
@@ -102,10 +96,6 @@ final class WatchTable {
             batches.add(request(lastZxid, batch));
         }
         return batches;
-    }
-
-    private static Map<Kind, List<String>> emptyBatch() {
-        return new EnumMap<>(Kind.class);
     }
 
     private static Request.SetWatches request(long lastZxid, Map<Kind, List<String>> batch) {

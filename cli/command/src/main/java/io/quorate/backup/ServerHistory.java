@@ -1,9 +1,9 @@
 package io.quorate.backup;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.DataDirectoryOptions;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.storage.log.LogFile;
@@ -25,7 +25,7 @@ record ServerHistory(Path snapshots, Path logs) {
     /// @param log null if the log is beside the snapshots
     /// @return null if `data` has no snapshot
     static @Nullable ServerHistory in(Path data, @Nullable Path log) throws IOException {
-        Path snapshots = ConfiguredServer.filesIn(data);
+        Path snapshots = DataDirectoryOptions.filesIn(data);
         if (!Files.isDirectory(snapshots)
                 || SnapshotFile.in(Chapter.DISK, snapshots).isEmpty()) {
             return null;
@@ -33,7 +33,7 @@ record ServerHistory(Path snapshots, Path logs) {
         if (log != null && !Files.isDirectory(log)) {
             throw new CommandException("The directory " + log + " does not exist.");
         }
-        return new ServerHistory(snapshots, log == null ? snapshots : ConfiguredServer.filesIn(log));
+        return new ServerHistory(snapshots, log == null ? snapshots : DataDirectoryOptions.filesIn(log));
     }
 
     long highestEpoch() throws IOException {

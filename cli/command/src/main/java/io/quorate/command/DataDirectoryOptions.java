@@ -58,10 +58,16 @@ public final class DataDirectoryOptions {
         if (named == null) {
             throw new ParameterException(command, "Whose files? Name them with --config ZOO_CFG or --data DIR.");
         }
-        Path folder = ConfiguredServer.filesIn(named);
+        Path folder = filesIn(named);
         if (!Files.isDirectory(folder)) {
             throw new ParameterException(command, "The directory " + named + " does not exist.");
         }
         return folder;
+    }
+
+    /// Where the files are, for a user who names either `version-2` or its parent.
+    public static Path filesIn(Path directory) {
+        Path below = directory.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        return Files.isDirectory(below) ? below : directory;
     }
 }

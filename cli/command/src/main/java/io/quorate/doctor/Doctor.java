@@ -67,7 +67,7 @@ final class Doctor {
     /// @param probe for the running servers
     Doctor run(Probe probe) throws InterruptedException {
         for (ConfiguredServer configured : configurations) {
-            new ConfigurationCheck(configured, findings.at(configured.name())).check();
+            new ConfigurationCheck(configured, findings).check();
             JvmOptionsCheck.check(configured, findings);
         }
         ServerListCheck.check(configurations, findings);

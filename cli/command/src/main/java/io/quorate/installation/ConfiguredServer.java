@@ -91,12 +91,6 @@ public record ConfiguredServer(
                 flags);
     }
 
-    /// Where the files are, for a user who names either `version-2` or its parent.
-    public static Path filesIn(Path directory) {
-        Path below = directory.resolve(VERSION_DIRECTORY);
-        return Files.isDirectory(below) ? below : directory;
-    }
-
     /// The file with the members, or with the name of their file: the counterpart of `file` in `reconfigDirectory` if
     /// there is one. The result of an earlier reconfiguration counts even if `reconfigEnabled` is off by now.
     public static Path withMembers(Path file, Map<String, String> entries) {

@@ -6,6 +6,7 @@ import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -107,7 +108,8 @@ public final class ServerProcessFinder {
                     return false;
                 }
             });
-        } catch (IOException ignored) {
+        } catch (IOException | UncheckedIOException ignored) {
+            // It belongs to another user, or ends at this moment.
             return false;
         }
     }

@@ -1,9 +1,8 @@
 package io.quorate.launch;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The status of servers as a text table that fits a width.
@@ -38,66 +37,46 @@ record ServerTable(int width, boolean colours) {
     }
 
     List<String> lines(List<Row> rows) {
-        List<List<String>> cells = rows.stream().map(Row::cells).toList();
-        Set<Integer> dropped = dropped(rows, cells);
-        var lines = new ArrayList<String>();
-        lines.add(line(TITLES, cells, dropped, null));
-        for (int i = 0; i < rows.size(); i++) {
-            lines.add(line(cells.get(i), cells, dropped, rows.get(i).status().state()));
-        }
+        int[] widths = widths(rows);
+        var lines = new ArrayList<>(List.of(line(TITLES, widths, null)));
+        rows.forEach(row -> lines.add(line(row.cells(), widths, row.status().state())));
         return lines;
     }
 
-    private Set<Integer> dropped(List<Row> rows, List<List<String>> cells) {
-        var dropped = new HashSet<Integer>();
+    /// Each with the gap after it; 0 for a column that is omitted.
+    private int[] widths(List<Row> rows) {
+        int[] widths = IntStream.range(0, TITLES.size())
+                .map(column -> columnWidth(column, rows))
+                .toArray();
         if (rows.stream().allMatch(row -> row.name().isEmpty())) {
             // The epoch is read from local files, so it is not known of other servers.
-            dropped.add(EPOCH_COLUMN);
-        }
-        for (int column = 0; column < TITLES.size(); column++) {
-            int empty = column;
-            if (cells.stream().allMatch(row -> row.get(empty).isEmpty())) {
-                dropped.add(column);
-            }
+            widths[EPOCH_COLUMN] = 0;
         }
         for (int candidate : OPTIONAL_COLUMNS) {
-            int total = 0;
-            for (int column = 0; column < TITLES.size(); column++) {
-                // The last column is cut rather than omitted as long as a word of it fits.
-                int wanted = column == 6 ? Math.min(12, columnWidth(column, cells)) : columnWidth(column, cells);
-                total += dropped.contains(column) ? 0 : wanted + GAP.length();
-            }
-            if (total - GAP.length() > width) {
-                dropped.add(candidate);
+            // The last column is cut rather than omitted as long as a word of it fits.
+            int cut = Math.max(0, widths[widths.length - 1] - GAP.length() - 12);
+            if (IntStream.of(widths).sum() - cut - GAP.length() > width) {
+                widths[candidate] = 0;
             }
         }
-        return dropped;
+        return widths;
     }
 
-    private static int columnWidth(int column, List<List<String>> cells) {
-        return Math.max(
-                TITLES.get(column).length(),
-                cells.stream().mapToInt(row -> row.get(column).length()).max().orElse(0));
+    private static int columnWidth(int column, List<Row> rows) {
+        int longest =
+                rows.stream().mapToInt(row -> row.cells().get(column).length()).reduce(0, Math::max);
+        return longest == 0 ? 0 : Math.max(longest, TITLES.get(column).length()) + GAP.length();
     }
 
-    private String line(
-            List<String> row, List<List<String>> all, Set<Integer> dropped, ServerStatus.@Nullable State state) {
+    private String line(List<String> row, int[] widths, ServerStatus.@Nullable State state) {
         var line = new StringBuilder();
         int room = width;
         for (int column = 0; column < row.size() && room > 0; column++) {
-            if (dropped.contains(column)) {
-                continue;
-            }
-            String cell = pad(row.get(column), columnWidth(column, all)) + GAP;
-            cell = cell.substring(0, Math.min(cell.length(), room));
+            String cell = (row.get(column) + " ".repeat(widths[column])).substring(0, Math.min(widths[column], room));
             room -= cell.length();
             line.append(column == STATE_COLUMN && state != null ? coloured(cell, state) : cell);
         }
         return line.toString().stripTrailing();
-    }
-
-    private static String pad(String text, int width) {
-        return text + " ".repeat(width - text.length());
     }
 
     private String coloured(String cell, ServerStatus.State state) {

@@ -9,13 +9,9 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.Location;
 import io.quorate.client.Client;
 import io.quorate.console.ConsoleProvider;
 import io.quorate.runtime.QuorateMain;
-import io.quorate.runtime.Server;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
 
@@ -48,11 +44,8 @@ final class CommandArchitectureTest {
     };
 
     /// What these modules ship; their tests may depend on anything.
-    static final JavaClasses ALL = new ClassFileImporter()
-            .importLocations(Stream.of(QuorateMain.class, Client.class, Server.class, ConsoleProvider.class)
-                    .map(type -> Location.of(
-                            type.getProtectionDomain().getCodeSource().getLocation()))
-                    .toList());
+    private static final JavaClasses ALL =
+            ShippedClasses.beside(QuorateMain.class, Client.class, ConsoleProvider.class);
 
     /// The server's own test covers its packages. Its `runtime` also holds the main classes, which know all commands.
     @Test

@@ -3,7 +3,6 @@ package io.quorate;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static io.quorate.CommandArchitectureTest.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -14,6 +13,7 @@ import io.quorate.client.Coordinator;
 import io.quorate.client.Guard;
 import io.quorate.client.Lease;
 import io.quorate.client.ServiceInstance;
+import io.quorate.sasl.Login;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.Random;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /// The recipes of the client are pure, and their API hides the wire.
 final class RecipesArchitectureTest {
+    private static final JavaClasses ALL = ShippedClasses.beside(Coordinator.class, Login.class);
     private static final JavaClasses RECIPES = ALL.that(JavaClass.Predicates.resideInAPackage("io.quorate.recipe.."));
 
     private static final String PURE = "io\\.quorate\\.(recipe|model|protocol)(\\..*)?|org\\.jspecify\\.annotations"

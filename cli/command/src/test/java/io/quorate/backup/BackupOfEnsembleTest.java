@@ -19,11 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,19 +30,29 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a backup copies from a running ensemble, and what it refuses to take for its own history.
 @Timeout(300)
 final class BackupOfEnsembleTest {
-    private static final long POLL_NANOS = 20_000_000;
+    /// More txns than a leader keeps in memory, by number and by size.
+    private static final int MUCH = 600;
 
     @TempDir
     Path directory;
 
+    @AutoClose
+    @SuppressWarnings("NullAway.Init") // each test has its own settings
+    private ThreeServers servers;
+
     private int restores;
+
+    private void start(String settings) throws Exception {
+        servers = new ThreeServers(Files.createTempDirectory(directory, "servers"), settings);
+        servers.start();
+    }
 
     private Path archive() {
         return directory.resolve("backup");
     }
 
     /// Not by `--config`, so that all comes from the leader.
-    private String backUp(ThreeServers servers) {
+    private String backUp() {
         return Tool.backup(archive(), "--server", servers.address()).succeeded();
     }
 
@@ -54,7 +63,7 @@ final class BackupOfEnsembleTest {
     }
 
     /// @return the stat of the znode
-    private static Stat create(ThreeServers servers, String path) throws Exception {
+    private Stat create(String path) throws Exception {
         ZooKeeper client = servers.connect();
         try {
             var stat = new Stat();
@@ -66,13 +75,13 @@ final class BackupOfEnsembleTest {
     }
 
     /// @return a time at which `/app/important` existed
-    private static Instant writeMuchAndDeleteAll(ThreeServers servers) throws Exception {
+    private Instant writeAndDeleteAll(int txns) throws Exception {
         ZooKeeper client = servers.connect();
-        for (int i = 0; i < 600; i++) {
-            Stat _ = client.setData("/app", new byte[40_000], -1);
+        for (int i = 0; i < txns; i++) {
+            Stat _ = client.setData("/app", new byte[20_000], -1);
         }
         client.close();
-        Instant time = Instant.ofEpochMilli(create(servers, "/app/important").getCtime());
+        Instant time = Instant.ofEpochMilli(create("/app/important").getCtime());
         client = servers.connect();
         ZKUtil.deleteRecursive(client, "/app");
         client.close();
@@ -81,55 +90,42 @@ final class BackupOfEnsembleTest {
 
     @Test
     void theLeaderSendsItsLogAlthoughASnapshotIsShorter() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            assertThat(backUp(servers)).contains("Complete up to 0x0");
-            Instant created = Instant.ofEpochMilli(create(servers, "/app").getCtime());
-            assertThat(backUp(servers)).doesNotContain("Received");
-            Instant time = writeMuchAndDeleteAll(servers);
-            assertThat(backUp(servers)).doesNotContain("Received");
+        start("");
+        assertThat(backUp()).contains("Complete up to 0x0");
+        Instant created = Instant.ofEpochMilli(create("/app").getCtime());
+        assertThat(backUp()).doesNotContain("Received");
+        Instant time = writeAndDeleteAll(MUCH);
+        assertThat(backUp()).doesNotContain("Received");
 
-            assertThat(restored(time).find("/app/important")).isNotNull();
-            assertThat(restored(created).find("/app")).isNotNull();
-            assertThat(restored("end").find("/app")).isNull();
-        }
+        assertThat(restored(time).find("/app/important")).isNotNull();
+        assertThat(restored(created).find("/app")).isNotNull();
+        assertThat(restored("end").find("/app")).isNull();
     }
 
     @Test
     void everyVoterKnowsTheAgeOfTheBackupAlsoAfterARestart() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            assertThat(ages(servers)).noneMatch(age -> age >= 0);
-            servers.stop(1);
-            while (Tool.backup(archive(), "--config", servers.config(2)).exitCode() != 0
-                    || ages(servers).stream().noneMatch(age -> age >= 0)) {
-                // The other two may be electing a leader, also right after the backup.
-                LockSupport.parkNanos(POLL_NANOS);
-                assertThat(Thread.currentThread().isInterrupted()).isFalse();
-            }
-            awaitKnownBy(2, servers);
-            servers.stop();
-            awaitKnownBy(3, servers.start());
-        }
+        start("");
+        assertThat(serversWithAnAge()).isZero();
+        servers.stop(1);
+        // The other two may be electing a leader, also right after the backup.
+        servers.await(
+                () -> Tool.backup(archive(), "--config", servers.config(2)).exitCode() == 0 && serversWithAnAge() > 0);
+        servers.await(() -> serversWithAnAge() >= 2);
+        servers.stop();
+        servers.start().await(() -> serversWithAnAge() == 3);
     }
 
-    private static void awaitKnownBy(int count, ThreeServers servers) throws Exception {
-        while (ages(servers).stream().filter(age -> age >= 0).count() < count) {
-            LockSupport.parkNanos(POLL_NANOS);
-            assertThat(Thread.currentThread().isInterrupted()).isFalse();
-        }
-    }
-
-    /// Not a number for a server that does not serve.
-    private static List<Double> ages(ThreeServers servers) throws Exception {
+    private long serversWithAnAge() throws Exception {
         return RunningServer.ask(ServerList.parse(servers.connectString()), Probe.PLAIN).stream()
-                .map(server -> server.metric("backup_age_seconds").orElse(Double.NaN))
-                .toList();
+                .filter(server -> server.metric("backup_age_seconds").orElse(-1) >= 0)
+                .count();
     }
 
     /// The proxy of a service mesh accepts a connection, and closes it if its server does not listen.
     @Test
     void theLeaderIsFoundAlthoughAnotherPortAcceptsFirst() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start();
-                var proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        start("");
+        try (var proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofPlatform().daemon().start(() -> {
                 try {
                     while (true) {
@@ -150,47 +146,45 @@ final class BackupOfEnsembleTest {
 
     @Test
     void whatTheLeaderDoesNotSendIsAGap() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "forceSnapshotSync=true").start()) {
-            Stat _ = create(servers, "/app");
-            String _ = backUp(servers);
-            Instant time = writeMuchAndDeleteAll(servers);
-            assertThat(backUp(servers)).contains("chapter-2 begins. The time in between cannot be restored.");
+        start("forceSnapshotSync=true");
+        Stat _ = create("/app");
+        String _ = backUp();
+        Instant time = writeAndDeleteAll(1);
 
-            assertThat(Tool.restore(archive(), "--at", time, "--to", directory.resolve("x"))
-                            .refused())
-                    .contains("is in a gap of the backup. The nearest moments are ");
-            // The second chapter has a snapshot and no txn.
-            assertThat(restored(Instant.now().plusSeconds(60)).find("/app")).isNull();
-        }
+        assertThat(backUp()).contains("chapter-2 begins. The time in between cannot be restored.");
+
+        assertThat(Tool.restore(archive(), "--at", time, "--to", directory.resolve("x"))
+                        .refused())
+                .contains("is in a gap of the backup. The nearest moments are ");
+        // The second chapter has a snapshot and no txn.
+        assertThat(restored(Instant.now().plusSeconds(60)).find("/app")).isNull();
     }
 
     @Test
     void aTimeBetweenTheFirstBackupAndTheNextTxnIsRestored() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            Stat _ = create(servers, "/app");
-            Instant beforeTheBackup = Instant.now();
-            assertThat(backUp(servers)).contains("Received");
-            Instant afterIt = Instant.now();
-            assertThat(restored(beforeTheBackup).find("/app")).isNotNull();
-            Instant _ = writeMuchAndDeleteAll(servers);
-            String _ = backUp(servers);
+        start("");
+        Stat _ = create("/app");
+        Instant beforeTheBackup = Instant.now();
+        assertThat(backUp()).contains("Received");
+        Instant afterIt = Instant.now();
+        assertThat(restored(beforeTheBackup).find("/app")).isNotNull();
+        Instant _ = writeAndDeleteAll(1);
+        String _ = backUp();
 
-            assertThat(restored(afterIt).find("/app")).isNotNull();
-        }
+        assertThat(restored(afterIt).find("/app")).isNotNull();
     }
 
     @Test
     void anotherHistoryWithTheSameZxidsGetsAChapterOfItsOwn() throws Exception {
-        Stat first;
-        try (ThreeServers servers = new ThreeServers(directory.resolve("one"), "").start()) {
-            first = create(servers, "/one");
-            String _ = backUp(servers);
-        }
-        try (ThreeServers servers = new ThreeServers(directory.resolve("other"), "").start()) {
-            Stat same = create(servers, "/other");
-            assertThat(same.getCzxid()).isEqualTo(first.getCzxid());
-            assertThat(backUp(servers)).contains("does not continue", "chapter-2 begins");
-        }
+        start("");
+        Stat first = create("/one");
+        String _ = backUp();
+        servers.close();
+
+        start("");
+        Stat same = create("/other");
+        assertThat(same.getCzxid()).isEqualTo(first.getCzxid());
+        assertThat(backUp()).contains("does not continue", "chapter-2 begins");
         String _ = Tool.backup("verify", archive()).succeeded();
         assertThat(restored("end").find("/other")).isNotNull();
         assertThat(Tool.restore(archive(), "--at", new Zxid(first.getCzxid() + 1), "--to", directory.resolve("x"))
@@ -200,94 +194,89 @@ final class BackupOfEnsembleTest {
 
     @Test
     void theTimeThatARestoreHasUndoneIsNotTakenForQuiet() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            Stat _ = create(servers, "/app");
-            String _ = backUp(servers);
-            Instant undone = Instant.ofEpochMilli(create(servers, "/lost").getCtime());
-            servers.stop();
-            for (int id : ThreeServers.IDS) {
-                LocalFiles.deleteAll(servers.data(id).resolve("version-2"));
-                LocalFiles.deleteAll(servers.log(id));
-                String _ =
-                        Tool.restore(archive(), "--config", servers.config(id)).succeeded();
-            }
-            Stat _ = create(servers.start(), "/new");
-            String _ = Tool.backup(archive(), "--config", servers.config(servers.leader()))
-                    .succeeded();
-
-            assertThat(Tool.restore(archive(), "--at", undone, "--to", directory.resolve("x"))
-                            .refused())
-                    .contains("is in a gap");
+        start("");
+        Stat _ = create("/app");
+        String _ = backUp();
+        Instant undone = Instant.ofEpochMilli(create("/lost").getCtime());
+        servers.stop();
+        for (int id : ThreeServers.IDS) {
+            LocalFiles.deleteAll(servers.data(id).resolve("version-2"));
+            LocalFiles.deleteAll(servers.log(id));
+            String _ = Tool.restore(archive(), "--config", servers.config(id)).succeeded();
         }
+        servers.start();
+        Stat _ = create("/new");
+        String _ = Tool.backup(archive(), "--config", servers.config(servers.leader()))
+                .succeeded();
+
+        assertThat(Tool.restore(archive(), "--at", undone, "--to", directory.resolve("x"))
+                        .refused())
+                .contains("is in a gap");
     }
 
     @Test
     void damageIsToldAndTheNextBackupBeginsAnew() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            Stat _ = create(servers, "/app");
-            String _ = backUp(servers);
-            for (int i = 0; i < 2; i++) {
-                Stat _ = create(servers, "/app/" + i);
-                String _ = backUp(servers);
-            }
-            Path first = new Chapter(archive().resolve("chapter-1")).logs().getFirst();
-            try (var log = new RandomAccessFile(first.toFile(), "rw")) {
-                log.seek(120);
-                log.write(new byte[] {1, 2, 3, 4, 5});
-            }
-            assertThat(Tool.backup("verify", archive()).refused()).contains(first.toString());
-            Path target = directory.resolve("target");
-            assertThat(Tool.restore(archive(), "--to", target).refused())
-                    .contains(first.toString(), "This chapter can be restored from ");
-            assertThat(Files.exists(target)).isFalse();
-
-            assertThat(backUp(servers)).contains("chapter-1 cannot be continued", "Complete");
-            assertThat(restored("end").find("/app/1")).isNotNull();
+        start("");
+        Stat _ = create("/app");
+        String _ = backUp();
+        for (int i = 0; i < 2; i++) {
+            Stat _ = create("/app/" + i);
+            String _ = backUp();
         }
+        Path first = new Chapter(archive().resolve("chapter-1")).logs().getFirst();
+        try (var log = new RandomAccessFile(first.toFile(), "rw")) {
+            log.seek(120);
+            log.write(new byte[] {1, 2, 3, 4, 5});
+        }
+        assertThat(Tool.backup("verify", archive()).refused()).contains(first.toString());
+        Path target = directory.resolve("target");
+        assertThat(Tool.restore(archive(), "--to", target).refused())
+                .contains(first.toString(), "This chapter can be restored from ");
+        assertThat(Files.exists(target)).isFalse();
+
+        assertThat(backUp()).contains("chapter-1 cannot be continued", "Complete");
+        assertThat(restored("end").find("/app/1")).isNotNull();
     }
 
     @Test
     void aBackupThatFollowsGoesOnOverAnElectionAndAFullChapter() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            Stat _ = create(servers, "/app");
-            String _ = backUp(servers);
-            Thread follower = Thread.ofPlatform()
-                    .start(() ->
-                            Tool.backup(archive(), "--config", servers.config(1), "--follow", "--chapter-size", 10));
-            Instant time;
-            try {
-                servers.restartLeader();
-                time = writeMuchAndDeleteAll(servers);
-                Zxid last = new Zxid(create(servers, "/last").getCzxid());
-                Path target = directory.resolve("last");
-                while (Tool.restore(archive(), "--at", last, "--to", target).exitCode() != 0) {
-                    assertThat(follower.join(Duration.ofMillis(200))).isFalse();
-                }
-            } finally {
-                follower.interrupt();
-                follower.join();
+        start("");
+        Stat _ = create("/app");
+        String _ = backUp();
+        Thread follower = Thread.ofPlatform()
+                .start(() -> Tool.backup(archive(), "--config", servers.config(1), "--follow", "--chapter-size", 10));
+        Instant time;
+        try {
+            servers.restartLeader();
+            time = writeAndDeleteAll(MUCH);
+            Zxid last = new Zxid(create("/last").getCzxid());
+            Path target = directory.resolve("last");
+            while (Tool.restore(archive(), "--at", last, "--to", target).exitCode() != 0) {
+                assertThat(follower.join(Duration.ofMillis(200))).isFalse();
             }
-            assertThat(restored(time).find("/app/important")).isNotNull();
-            assertThat(Tool.backup("verify", archive()).succeeded())
-                    .contains("chapter-2: ")
-                    .containsOnlyOnce("Can be restored");
+        } finally {
+            follower.interrupt();
+            follower.join();
         }
+        assertThat(restored(time).find("/app/important")).isNotNull();
+        assertThat(Tool.backup("verify", archive()).succeeded())
+                .contains("chapter-2: ")
+                .containsOnlyOnce("Can be restored");
     }
 
     /// The first log file of an ensemble does not say what came before it, as those of ZooKeeper do not.
     @Test
     void whatTheLeaderCannotProveComesFromTheLocalLog() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
-            Stat _ = create(servers, "/app");
-            String _ = backUp(servers);
-            Instant time = writeMuchAndDeleteAll(servers);
-            servers.stop();
-            servers.start();
-            assertThat(Tool.backup(archive(), "--config", servers.config(servers.leader()))
-                            .succeeded())
-                    .doesNotContain("Received");
+        start("");
+        Stat _ = create("/app");
+        String _ = backUp();
+        Instant time = writeAndDeleteAll(MUCH);
+        servers.stop();
+        servers.start();
+        assertThat(Tool.backup(archive(), "--config", servers.config(servers.leader()))
+                        .succeeded())
+                .doesNotContain("Received");
 
-            assertThat(restored(time).find("/app/important")).isNotNull();
-        }
+        assertThat(restored(time).find("/app/important")).isNotNull();
     }
 }

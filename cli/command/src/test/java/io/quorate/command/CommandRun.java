@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -17,6 +19,17 @@ public record CommandRun(int exitCode, String out, String err) {
                 .setErr(new PrintWriter(err))
                 .execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
         return new CommandRun(exitCode, out.toString(), err.toString());
+    }
+
+    /// Prepares a JVM with the class path of the tests.
+    ///
+    /// @param words JVM options, the main class and its arguments
+    public static ProcessBuilder inAProcess(List<String> words) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var builder = new ProcessBuilder(
+                java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"));
+        builder.command().addAll(words);
+        return builder;
     }
 
     /// Asserts the exit code 0 and returns standard output.

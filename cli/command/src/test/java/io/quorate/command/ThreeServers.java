@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -78,12 +78,16 @@ public final class ThreeServers implements AutoCloseable {
     }
 
     /// A socket that is bound and does not listen keeps the port from others, and lets a server listen on it.
-    private int reservePort() throws IOException {
+    public static Socket closedPort() throws IOException {
         var socket = new Socket();
-        reservations.add(socket);
         socket.setReuseAddress(true);
         socket.bind(new InetSocketAddress(0));
-        return socket.getLocalPort();
+        return socket;
+    }
+
+    private int reservePort() throws IOException {
+        reservations.add(closedPort());
+        return reservations.getLast().getLocalPort();
     }
 
     public Path config(int id) {
@@ -115,7 +119,7 @@ public final class ThreeServers implements AutoCloseable {
     }
 
     /// Starts those that do not run, and waits until all serve.
-    public ThreeServers start() throws InvalidConfigException {
+    public ThreeServers start() throws Exception {
         for (int id : IDS) {
             if (!running.containsKey(id)) {
                 launch(id);
@@ -136,11 +140,11 @@ public final class ThreeServers implements AutoCloseable {
     }
 
     /// Fails if a server ends meanwhile.
-    public void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
+    public void await(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
             assertThat(halts).isEmpty();
             assertThat(Thread.currentThread().isInterrupted()).isFalse();
-            LockSupport.parkNanos(5_000_000);
+            LockSupport.parkNanos(10_000_000);
         }
     }
 
@@ -152,7 +156,7 @@ public final class ThreeServers implements AutoCloseable {
                 .getKey();
     }
 
-    public void restartLeader() throws InvalidConfigException {
+    public void restartLeader() throws Exception {
         stop(leader());
         start();
     }

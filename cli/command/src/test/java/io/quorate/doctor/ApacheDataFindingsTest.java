@@ -1,5 +1,6 @@
 package io.quorate.doctor;
 
+import static io.quorate.doctor.ServerFiles.like;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.installation.ConfiguredServer;
@@ -114,9 +115,8 @@ final class ApacheDataFindingsTest {
         logFile(1, IntStream.of(1, 2, 4, 5));
         epochs(1);
         assertThat(found())
-                .anySatisfy(line -> assertThat(line)
-                        .startsWith("ERROR log.100000001: Txns are missing: 0x100000004 comes right after 0x100000002,"
-                                + " at byte "));
+                .anySatisfy(like("ERROR log.100000001: Txns are missing: 0x100000004 comes right after 0x100000002,"
+                        + " at byte *"));
     }
 
     @Test
@@ -129,10 +129,8 @@ final class ApacheDataFindingsTest {
         txns(2, 4, 6);
         epochs(2);
         assertThat(found())
-                .singleElement()
-                .asString()
-                .startsWith("WARNING log.100000001: The log in it ends at 0x100000007 and does not lead to the snapshot"
-                        + " at 0x200000003");
+                .satisfiesExactly(like("WARNING log.100000001: The log in it ends at 0x100000007 and"
+                        + " does not lead to the snapshot" + " at 0x200000003*"));
         ServerFiles.repair(ServerFiles.run(ConfiguredServer.of(temporary, null)));
         assertThat(found()).isEmpty();
         try (Opened log = open()) {
@@ -173,11 +171,7 @@ final class ApacheDataFindingsTest {
         }
         txns(1, 6, 9);
         epochs(1);
-        assertThat(found())
-                .singleElement()
-                .asString()
-                .startsWith("note log.100000001: Its last record, at byte ")
-                .contains("was cut off");
+        assertThat(found()).satisfiesExactly(like("note log.100000001: Its last record, at byte *was cut off*"));
     }
 
     @Test
@@ -192,9 +186,9 @@ final class ApacheDataFindingsTest {
             file.seek(60);
             file.write(new byte[200]);
         }
-        assertThat(found()).anySatisfy(line -> assertThat(line).contains("so a txn may be missing"));
+        assertThat(found()).anySatisfy(like("*so a txn may be missing*"));
         ServerFiles.repair(ServerFiles.run(ConfiguredServer.of(temporary, null)));
-        assertThat(found()).anySatisfy(line -> assertThat(line).contains("so a txn may be missing"));
+        assertThat(found()).anySatisfy(like("*so a txn may be missing*"));
         assertThat(cut).exists();
     }
 
@@ -206,9 +200,7 @@ final class ApacheDataFindingsTest {
         }
         epochs(1);
         assertThat(found())
-                .singleElement()
-                .asString()
-                .startsWith("WARNING version-2: It holds 22 snapshots, which take ")
-                .endsWith("with their logs, and autopurge is off: one day the disk is full.");
+                .satisfiesExactly(like("WARNING version-2: It holds 22 snapshots, which take *with their logs,"
+                        + " and autopurge is off: one day the disk is full."));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.doctor;
 
+import static io.quorate.doctor.ServerFiles.like;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.doctor.findings.Findings;
@@ -57,7 +58,7 @@ final class ConfigurationFindingsTest {
     @Test
     void saslIsCheckedWithTheJaasFileOfTheServer() throws Exception {
         String sasl = "quorum.auth.enableSasl=true\n";
-        assertThat(found(sasl)).singleElement().asString().contains("JAAS configuration, which was not checked");
+        assertThat(found(sasl)).satisfiesExactly(like("*JAAS configuration, which was not checked*"));
 
         Path jaas = Files.writeString(temporary.resolve("jaas.conf"), "QuorumServer { DigestLoginModule required; };");
         Files.writeString(
@@ -65,9 +66,7 @@ final class ConfigurationFindingsTest {
                 "ZK_SERVER_HEAP=1000\nSERVER_JVMFLAGS=-Djava.security.auth.login.config=" + jaas);
         assertThat(found(sasl)).isEmpty();
         assertThat(found(sasl + "quorum.auth.learnerRequireSasl=true\n"))
-                .singleElement()
-                .asString()
-                .contains("would not start", "QuorumLearner");
+                .satisfiesExactly(like("*would not start*QuorumLearner*"));
     }
 
     @Test
@@ -90,11 +89,11 @@ final class ConfigurationFindingsTest {
                 maxClientCnxns=0
                 snapCount=10
                 """))
-                .anySatisfy(line -> assertThat(line).startsWith("WARNING zoo.cfg: forceSync=no: "))
-                .anySatisfy(line -> assertThat(line).startsWith("WARNING zoo.cfg: skipACL=yes: "))
-                .anySatisfy(line -> assertThat(line).startsWith("WARNING zoo.cfg: snapshot.trust.empty=true: "))
-                .anySatisfy(line -> assertThat(line).startsWith("WARNING zoo.cfg: maxClientCnxns=0: "))
-                .anySatisfy(line -> assertThat(line).startsWith("WARNING zoo.cfg: snapCount=10: "))
+                .anySatisfy(like("WARNING zoo.cfg: forceSync=no: *"))
+                .anySatisfy(like("WARNING zoo.cfg: skipACL=yes: *"))
+                .anySatisfy(like("WARNING zoo.cfg: snapshot.trust.empty=true: *"))
+                .anySatisfy(like("WARNING zoo.cfg: maxClientCnxns=0: *"))
+                .anySatisfy(like("WARNING zoo.cfg: snapCount=10: *"))
                 .hasSize(5);
     }
 
@@ -103,10 +102,9 @@ final class ConfigurationFindingsTest {
     void numbersInAnotherUnitAndValuesThatDoNotCountAreWarnings() throws Exception {
         assertThat(found("minSessionTimeout=2\nsnapCount=50000 # as before\nzookeeper.skipACL=yes\n"))
                 .hasSize(3)
-                .anySatisfy(
-                        line -> assertThat(line).startsWith("WARNING zoo.cfg: minSessionTimeout=2 is in milliseconds"))
-                .anySatisfy(line -> assertThat(line).contains("snapCount=50000 # as before cannot be used"))
-                .anySatisfy(line -> assertThat(line).contains("remove the prefix and write skipACL"));
+                .anySatisfy(like("WARNING zoo.cfg: minSessionTimeout=2 is in milliseconds*"))
+                .anySatisfy(like("*snapCount=50000 # as before cannot be used*"))
+                .anySatisfy(like("*remove the prefix and write skipACL*"));
     }
 
     @Test
@@ -127,17 +125,17 @@ final class ConfigurationFindingsTest {
         Files.writeString(written.resolve("zoo.cfg"), "dynamicConfigFile=" + dynamic + "\n");
         Files.writeString(written.resolve("zoo.cfg.dynamic.next"), THREE);
         assertThat(found(settings))
-                .anySatisfy(line -> assertThat(line).contains("The list names 4 voters"))
-                .anySatisfy(line -> assertThat(line).contains("A change of the ensemble was proposed"));
+                .anySatisfy(like("*The list names 4 voters*"))
+                .anySatisfy(like("*A change of the ensemble was proposed*"));
     }
 
     @Test
     void timesThatAreTooShortAreWarnings() throws Exception {
         assertThat(run(write("a", USUAL.replace("2000", "100") + THREE, "1")))
                 .hasSize(3)
-                .anySatisfy(line -> assertThat(line).contains("tickTime=100"))
-                .anySatisfy(line -> assertThat(line).contains("syncLimit is 500 ms"))
-                .anySatisfy(line -> assertThat(line).contains("initLimit is 1000 ms"));
+                .anySatisfy(like("*tickTime=100*"))
+                .anySatisfy(like("*syncLimit is 500 ms*"))
+                .anySatisfy(like("*initLimit is 1000 ms*"));
     }
 
     @Test
@@ -151,14 +149,9 @@ final class ConfigurationFindingsTest {
     @Test
     void twoVotersAreAWarningUnlessAnOracleHelpsThem() throws Exception {
         String two = USUAL + "server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\n";
-        assertThat(run(write("a", two, "1")))
-                .singleElement()
-                .asString()
-                .startsWith("WARNING zoo.cfg: The list names two");
+        assertThat(run(write("a", two, "1"))).satisfiesExactly(like("WARNING zoo.cfg: The list names two*"));
         assertThat(run(write("b", two + "oraclePath=/run/mastership\n", "1")))
-                .singleElement()
-                .asString()
-                .startsWith("note zoo.cfg: The list names two voters, and an oracle says");
+                .satisfiesExactly(like("note zoo.cfg: The list names two voters, and an oracle says*"));
     }
 
     @Test
@@ -171,10 +164,8 @@ final class ConfigurationFindingsTest {
     @Test
     void anAddressThatOthersCannotReachIsAnError() throws Exception {
         assertThat(run(write("a", USUAL + THREE.replace("zk1", "localhost"), "1")))
-                .singleElement()
-                .asString()
-                .startsWith(
-                        "ERROR zoo.cfg: Some servers have an address of this machine only (server.1=localhost:2888:3888)");
+                .satisfiesExactly(like("ERROR zoo.cfg: Some servers have an address of this machine only"
+                        + " (server.1=localhost:2888:3888)*"));
     }
 
     @Test
@@ -183,9 +174,7 @@ final class ConfigurationFindingsTest {
                 .contains("ERROR myid: There is no such file, so this server does not know which one it is.");
         assertThat(run(write("b", USUAL + THREE, "one"))).contains("ERROR myid: It says 'one', which is not a number.");
         assertThat(run(write("c", USUAL + THREE, "7")))
-                .anySatisfy(line -> assertThat(line)
-                        .startsWith("ERROR myid: It says 7, but ")
-                        .endsWith("zoo.cfg names only 1, 2, 3."));
+                .anySatisfy(like("ERROR myid: It says 7, but *zoo.cfg names only 1, 2, 3."));
     }
 
     @Test
@@ -202,9 +191,7 @@ final class ConfigurationFindingsTest {
     @Test
     void twoDirectoriesWithOneIdAreAnError() throws Exception {
         assertThat(run(write("a", USUAL + THREE, "1"), write("b", USUAL + THREE, "1")))
-                .singleElement()
-                .asString()
-                .startsWith("ERROR myid: It says 1, and so does ");
+                .satisfiesExactly(like("ERROR myid: It says 1, and so does *"));
     }
 
     @Test
@@ -212,22 +199,17 @@ final class ConfigurationFindingsTest {
         Path a = write("a", USUAL + THREE, "1");
         Path b = write("b", USUAL + THREE.replace("zk3", "zk4"), "2");
         assertThat(run(a, b))
-                .singleElement()
-                .asString()
-                .startsWith("ERROR zoo.cfg: Its list of servers differs from that in ")
-                .contains("server.3=zk4:2888:3888 is server.3=zk3:2888:3888 there");
+                .satisfiesExactly(like("ERROR zoo.cfg: Its list of servers differs from that in"
+                        + " *server.3=zk4:2888:3888 is server.3=zk3:2888:3888 there*"));
     }
 
     @Test
     void settingsThatDifferAreAWarning() throws Exception {
         Path a = write("a", USUAL + THREE, "1");
         Path b = write("b", USUAL.replace("2000", "3000") + THREE, "2");
-        assertThat(run(a, b))
-                .singleElement()
-                .asString()
-                .startsWith("WARNING zoo.cfg: tickTime is 3000 here and 2000 in ");
+        assertThat(run(a, b)).satisfiesExactly(like("WARNING zoo.cfg: tickTime is 3000 here and 2000 in *"));
         assertThat(run(a, write("c", USUAL + THREE + "\nleaderTimeoutMillis=0\n", "3")))
-                .anySatisfy(line -> assertThat(line).contains("leaderTimeoutMillis is 0 here and not set in "));
+                .anySatisfy(like("*leaderTimeoutMillis is 0 here and not set in *"));
     }
 
     @Test
@@ -235,8 +217,7 @@ final class ConfigurationFindingsTest {
         String local = THREE.replaceAll("zk(.):2888:3888", "127.0.0.1:288$1:388$1");
         Path a = write("a", USUAL + local, "1");
         Path b = Files.writeString(temporary.resolve("b.cfg"), Files.readString(a));
-        assertThat(run(a, b))
-                .anySatisfy(line -> assertThat(line).startsWith("ERROR b.cfg: It names the same dataDir as "));
+        assertThat(run(a, b)).anySatisfy(like("ERROR b.cfg: It names the same dataDir as *"));
     }
 
     @Test
@@ -248,9 +229,8 @@ final class ConfigurationFindingsTest {
                 """);
         assertThat(run(file))
                 .hasSize(2)
-                .anySatisfy(line ->
-                        assertThat(line).startsWith("ERROR java.env: -XX:+UseConcMarkSweepGC is an option that Java "))
-                .anySatisfy(line -> assertThat(line).contains("-XX:+PrintGCDateStamps"));
+                .anySatisfy(like("ERROR java.env: -XX:+UseConcMarkSweepGC is an option that Java *"))
+                .anySatisfy(like("*-XX:+PrintGCDateStamps*"));
     }
 
     @Test
@@ -258,21 +238,16 @@ final class ConfigurationFindingsTest {
         Path file = write("a", USUAL + THREE, "1");
         Path env = file.resolveSibling("java.env");
         Files.writeString(env, "SERVER_JVMFLAGS='-Xmx900m -XX:+UseSerialGC'\n");
-        assertThat(run(file)).singleElement().asString().startsWith("WARNING java.env: SerialGC with a heap of 900 MB");
+        assertThat(run(file)).satisfiesExactly(like("WARNING java.env: SerialGC with a heap of 900 MB*"));
         Files.writeString(env, "SERVER_JVMFLAGS='-Xmx900m -XX:+UseSerialGC -XX:+UseG1GC'\n");
-        assertThat(run(file))
-                .anySatisfy(line -> assertThat(line).startsWith("ERROR java.env: Two collectors are chosen"));
+        assertThat(run(file)).anySatisfy(like("ERROR java.env: Two collectors are chosen*"));
         Files.writeString(env, "ZK_SERVER_HEAP=90%\n");
         assertThat(run(file))
-                .singleElement()
-                .asString()
-                .startsWith("WARNING java.env: The heap may grow to ")
-                .contains("which leaves little for the files' cache");
+                .satisfiesExactly(
+                        like("WARNING java.env: The heap may grow to *which leaves little for the files' cache*"));
         Files.writeString(env, "SERVER_JVMFLAGS=-Xmx90000g\n");
         assertThat(run(file))
-                .singleElement()
-                .asString()
-                .startsWith("ERROR java.env: The heap may grow to 90000 GB, and this machine has ");
+                .satisfiesExactly(like("ERROR java.env: The heap may grow to 90000 GB, and this machine has *"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.doctor;
 
+import static io.quorate.doctor.ServerFiles.like;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.doctor.findings.Repair;
@@ -20,7 +21,7 @@ final class DataFindingsTest {
     @TempDir
     Path temporary = Path.of("");
 
-    private ServerFiles server = new ServerFiles(Path.of(""));
+    private ServerFiles server;
 
     @BeforeEach
     void admit() {
@@ -60,8 +61,7 @@ final class DataFindingsTest {
         Files.delete(server.file("log.100000006"));
         found().contains("ERROR log.10000000b: Txns are missing between log.100000001, which ends at 0x100000005, and"
                         + " this file, which begins with 0x10000000b.")
-                .anySatisfy(
-                        line -> assertThat(line).startsWith("ERROR data: A server would not start on these files: "));
+                .anySatisfy(like("ERROR data: A server would not start on these files: *"));
     }
 
     @Test
@@ -76,28 +76,23 @@ final class DataFindingsTest {
     void aFlippedByteIsNamedWithItsFileAndPlace() throws Exception {
         server.txns(1, 1, 20);
         server.damage("log.100000001", 200);
-        found().anySatisfy(line -> assertThat(line)
-                .startsWith("ERROR log.100000001: It is damaged: the checksum of the record of ")
-                .contains("at byte "));
+        found().anySatisfy(like("ERROR log.100000001: It is damaged: the checksum of the record of *at byte *"));
     }
 
     @Test
     void damageThatASnapshotCoversIsOnlyAWarning() throws Exception {
         server.txns(1, 1, 5).txns(1, 6, 10).snapshot().txns(1, 11, 12).txns(1, 13, 14);
         server.damage("log.100000001", 100);
-        found().singleElement()
-                .asString()
-                .startsWith("WARNING log.100000001: It is damaged: ")
-                .endsWith("The snapshot at 0x10000000a is newer, so a start does not need it.");
+        found().satisfiesExactly(like("WARNING log.100000001: It is damaged: *The snapshot at 0x10000000a is"
+                + " newer, so a start does not need it."));
     }
 
     @Test
     void aTornTailNeedsNoHelp() throws Exception {
         server.txns(1, 1, 5);
         server.cut("log.100000001", Files.size(server.file("log.100000001")) - 7);
-        found().singleElement()
-                .asString()
-                .startsWith("note log.100000001: It was being written when the server stopped; what follows byte ");
+        found().satisfiesExactly(like(
+                "note log.100000001: It was being written when the server" + " stopped; what follows byte *"));
     }
 
     @Test
@@ -125,9 +120,8 @@ final class DataFindingsTest {
     void aSnapshotThatWasBeingTakenOverIsNoted() throws Exception {
         server.txns(1, 1, 5).snapshot();
         Path _ = Files.move(server.file("snapshot.100000005"), server.file("installing-snapshot.100000005"));
-        found().singleElement()
-                .asString()
-                .startsWith("note installing-snapshot.100000005: The server stopped while it took over a snapshot");
+        found().satisfiesExactly(
+                        like("note installing-snapshot.100000005: The server stopped while it took over a snapshot*"));
     }
 
     @Test
@@ -152,9 +146,7 @@ final class DataFindingsTest {
         server.txns(1, 1, 5).snapshot();
         Files.delete(server.file("snapshot.0"));
         server.damage("snapshot.100000005", 60);
-        found().anySatisfy(line -> assertThat(line)
-                .startsWith("ERROR snapshot.100000005: It is damaged: ")
-                .endsWith("There is no snapshot that can be read."));
+        found().anySatisfy(like("ERROR snapshot.100000005: It is damaged: *There is no snapshot that can be read."));
         repair();
         assertThat(server.file("snapshot.100000005")).exists();
     }
@@ -183,10 +175,8 @@ final class DataFindingsTest {
     void aDamagedSnapshotIsLeftWhereItIsIfOnlyTheLogCanProveThatItIsNotNeeded() throws Exception {
         server.txns(1, 1, 5).snapshot();
         server.damage("snapshot.100000005", 60);
-        found().singleElement()
-                .asString()
-                .startsWith("WARNING snapshot.100000005: It is damaged: ")
-                .contains("A start goes back to the snapshot at 0x0");
+        found().satisfiesExactly(like(
+                "WARNING snapshot.100000005: It is damaged: *A start goes" + " back to the snapshot at 0x0*"));
         repair();
         assertThat(server.file("snapshot.100000005")).exists();
     }
@@ -201,10 +191,8 @@ final class DataFindingsTest {
             Path _ = Files.copy(other.file(name), server.file(name));
         }
         server.epochs("2", "2");
-        found().singleElement()
-                .asString()
-                .startsWith("WARNING log.100000001: The log in it ends at 0x100000007 and does not lead to the snapshot"
-                        + " at 0x200000003, which came from a leader");
+        found().satisfiesExactly(like("WARNING log.100000001: The log in it ends at 0x100000007 and"
+                + " does not lead to the snapshot" + " at 0x200000003, which came from a leader*"));
         repair();
         found().isEmpty();
         assertThat(server.file("doctor-now/log.100000001")).exists();

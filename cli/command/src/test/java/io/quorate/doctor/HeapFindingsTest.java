@@ -1,5 +1,6 @@
 package io.quorate.doctor;
 
+import static io.quorate.doctor.ServerFiles.like;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ServerAddress;
@@ -54,19 +55,14 @@ final class HeapFindingsTest {
         String metrics =
                 TEN_MILLION + "zk_memory_used_bytes\t" + (70 << 20) + "\nzk_client_memory_bytes\t" + (10 << 20) + "\n";
 
-        assertThat(found("3.9.6-quorate-0.3.0", "331", metrics))
-                .singleElement()
-                .asString()
-                .contains("heap of 332 MB");
+        assertThat(found("3.9.6-quorate-0.3.0", "331", metrics)).satisfiesExactly(like("*heap of 332 MB*"));
         assertThat(found("3.9.6-quorate-0.3.0", "332", metrics)).isEmpty();
     }
 
     @Test
     void zooKeepersServersAreMeasuredToo() {
         assertThat(found("3.9.6-0123456789012345678901234567890123456789", "5000"))
-                .singleElement()
-                .asString()
-                .contains("a server of Quorate needs a heap of 8008 MB");
+                .satisfiesExactly(like("*a server of Quorate needs a heap of 8008 MB*"));
     }
 
     @Test
@@ -76,9 +72,8 @@ final class HeapFindingsTest {
                 directory.resolve("zoo.cfg"), "dataDir=" + server.data + "\nclientPort=0\ntickTime=2000\n");
         Path flags = Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=30\n");
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
-                .anySatisfy(line -> assertThat(line)
-                        .startsWith("WARNING zookeeper-env.sh: Its heap is 30 MB, and with 25 znodes and ")
-                        .contains(" a server of Quorate needs a heap of 33 MB"));
+                .anySatisfy(like("WARNING zookeeper-env.sh: Its heap is 30 MB, and with 25 znodes and *"
+                        + " a server of Quorate needs a heap of 33 MB*"));
         Files.writeString(flags, "ZK_SERVER_HEAP=33\n");
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .noneMatch(line -> line.contains("needs a heap"));

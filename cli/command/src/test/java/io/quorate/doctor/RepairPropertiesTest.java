@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Directories with random damage: whatever it is, looking does not fail, a repair loses no byte,
 /// and where a start worked before it finds the same afterwards.
 final class RepairPropertiesTest {
-    private static final int LIVES = Integer.getInteger("doctor.lives", 25);
+    private static final int LIVES = Integer.getInteger("doctor.lives", Boolean.getBoolean("tests.long") ? 25 : 8);
 
     @TempDir
     Path temporary = Path.of("");

@@ -1,5 +1,6 @@
 package io.quorate.doctor;
 
+import static io.quorate.doctor.ServerFiles.like;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,6 +71,10 @@ final class RunningFindingsTest {
         return ServerFiles.sentences(findings);
     }
 
+    private static RunningServer down(int id) {
+        return new RunningServer(new ServerAddress("zk" + id, 2181), Map.of(), "refused");
+    }
+
     private static RunningServer leader() {
         return server(1, "leader", "0x100000005");
     }
@@ -85,14 +90,14 @@ final class RunningFindingsTest {
 
     @Test
     void aServerThatDoesNotAnswerIsAnError() {
-        assertThat(found(leader(), follower(2), new RunningServer(new ServerAddress("zk3", 2181), Map.of(), "refused")))
+        assertThat(found(leader(), follower(2), down(3)))
                 .containsExactly("ERROR zk3:2181: It does not answer: refused.");
     }
 
     @Test
     void twoLeadersAreAnError() {
         assertThat(found(leader(), server(2, "leader", "0x100000005"), follower(3)))
-                .anySatisfy(line -> assertThat(line).startsWith("ERROR zk1:2181, zk2:2181: There are 2 leaders"));
+                .anySatisfy(like("ERROR zk1:2181, zk2:2181: There are 2 leaders*"));
     }
 
     @Test
@@ -108,13 +113,7 @@ final class RunningFindingsTest {
     void withoutAMajorityTheAdviceIsToStartItOrToRecover() {
         Map<String, String> looking = Map.of("srvr", "This ZooKeeper instance is not currently serving requests\n");
         Findings findings = new Findings();
-        RunningEnsembleCheck.check(
-                List.of(
-                        server(1, "", "", looking),
-                        new RunningServer(new ServerAddress("zk2", 2181), Map.of(), "refused"),
-                        new RunningServer(new ServerAddress("zk3", 2181), Map.of(), "refused")),
-                List.of(),
-                findings);
+        RunningEnsembleCheck.check(List.of(server(1, "", "", looking), down(2), down(3)), List.of(), findings);
         assertThat(findings.all().toString())
                 .contains("Only 1 of these 3 servers runs. Start the others", "quorate recover", "quorate restore")
                 .doesNotContain("election");
@@ -154,19 +153,18 @@ final class RunningFindingsTest {
 
     @Test
     void whetherSilentServersHaveALeaderIsNotKnown() {
-        assertThat(found(new RunningServer(new ServerAddress("zk1", 2181), Map.of(), "refused")))
-                .containsExactly("ERROR zk1:2181: It does not answer: refused.");
+        assertThat(found(down(1))).containsExactly("ERROR zk1:2181: It does not answer: refused.");
     }
 
     @Test
     void aServerThatDecidesAloneBesideOthersIsAnError() {
         assertThat(found(leader(), follower(2), server(3, "standalone", "0x1")))
-                .anySatisfy(line -> assertThat(line).startsWith("ERROR zk3:2181: It decides alone, beside 2 others"));
+                .anySatisfy(like("ERROR zk3:2181: It decides alone, beside 2 others*"));
     }
 
     @Test
     void followersThatAreNotInStepAreMissed() {
-        RunningServer leader = server(1, "leader", "0x100000005", Map.of("mntr", "zk_synced_followers\t1\n"));
+        RunningServer leader = leader().with("mntr", "zk_synced_followers\t1\n");
         assertThat(found(leader, follower(2), follower(3)))
                 .containsExactly("ERROR zk1:2181: It leads 3 voters, and 1 of the 2 others are in step.");
     }
@@ -179,24 +177,19 @@ final class RunningFindingsTest {
 
     @Test
     void listsVersionsSettingsAndDigestsThatDifferAreNamed() {
-        RunningServer other = server(
-                3,
-                "follower",
-                "0x100000005",
-                Map.of(
-                        "conf", "tickTime=3000\nserverId=2\n" + MEMBERS.replace("zk3", "zk4"),
-                        "hash", "100000080: 77\n",
-                        "srvr", "Zookeeper version: 3.8.4-x, built on\nZxid: 0x100000005\nMode: follower\n"));
-        RunningServer one = server(1, "leader", "0x100000005", Map.of("hash", "100000080: 78\n"));
+        RunningServer other = follower(3)
+                .with("conf", "tickTime=3000\nserverId=2\n" + MEMBERS.replace("zk3", "zk4"))
+                .with("hash", "100000080: 77\n")
+                .with("srvr", "Zookeeper version: 3.8.4-x, built on\nZxid: 0x100000005\nMode: follower\n");
+        RunningServer one = leader().with("hash", "100000080: 78\n");
         assertThat(found(one, follower(2), other))
-                .anySatisfy(line -> assertThat(line).contains("They are of different versions: 3.8.4"))
-                .anySatisfy(line ->
-                        assertThat(line).contains("tickTime differs: 2000 (zk1:2181, zk2:2181), 3000 (zk3:2181)."))
+                .anySatisfy(like("*They are of different versions: 3.8.4*"))
+                .anySatisfy(like("*tickTime differs: 2000 (zk1:2181, zk2:2181), 3000 (zk3:2181).*"))
                 .contains("ERROR zk3:2181: It says that it is server 2, and so does zk2:2181.")
-                .anySatisfy(line -> assertThat(line).contains("They have different lists of servers: "))
+                .anySatisfy(like("*They have different lists of servers: *"))
                 .contains("ERROR zk3:2181: After the txn 100000080 its tree was not that of zk1:2181: their digests"
                         + " differ.")
-                .anySatisfy(line -> assertThat(line).startsWith("note zk3:2181: It is Apache ZooKeeper 3.8.4"));
+                .anySatisfy(like("note zk3:2181: It is Apache ZooKeeper 3.8.4*"));
     }
 
     @Test
@@ -206,9 +199,7 @@ final class RunningFindingsTest {
                 Map.of("srvr", "Zookeeper version: 3.9.6, built on\nZxid: 0x1\nMode: leader\n"),
                 "");
         assertThat(found(shy, follower(2), follower(3)))
-                .singleElement()
-                .asString()
-                .startsWith("note zk1:2181: mntr or conf is not allowed there");
+                .satisfiesExactly(like("note zk1:2181: mntr or conf is not allowed there*"));
     }
 
     @Test
@@ -235,12 +226,12 @@ final class RunningFindingsTest {
 
     @Test
     void whoHasRefusedClientsForWantOfDescriptorsIsNamedWithTheLimit() {
-        RunningServer full = server(1, "leader", "0x100000005", Map.of("mntr", """
+        RunningServer full = leader().with("mntr", """
                         zk_synced_followers\t2
                         zk_open_file_descriptor_count\t190
                         zk_max_file_descriptor_count\t256
                         zk_connections_closed_too_few_descriptors\t7
-                        """));
+                        """);
         assertThat(found(full, follower(2), follower(3)))
                 .contains("WARNING zk1:2181: It has 190 of at most 256 files and connections open, and has refused 7"
                         + " clients to keep some free.");

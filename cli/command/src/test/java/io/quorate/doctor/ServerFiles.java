@@ -1,5 +1,8 @@
 package io.quorate.doctor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.command.LocalFiles;
 import io.quorate.doctor.findings.Finding;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
@@ -26,11 +29,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /// The directories of one server, written by our storage on a real disk, for a test to damage.
 final class ServerFiles {
-    private static final StorageSettings SETTINGS = new StorageSettings(0, 0, true, 500, 4 << 20, true, true, false);
+    private static final StorageSettings SETTINGS = new StorageSettings(0, 0, false, 500, 4 << 20, true, true, false);
 
     final Path data;
     final Path files;
@@ -112,12 +116,10 @@ final class ServerFiles {
 
     /// The files, by name, without those that only a running server uses.
     List<String> names() throws IOException {
-        try (Stream<Path> paths = Files.list(files)) {
-            return paths.map(path -> String.valueOf(path.getFileName()))
-                    .filter(name -> !name.equals("quorate.lock"))
-                    .sorted()
-                    .toList();
-        }
+        return LocalFiles.list(files).stream()
+                .map(path -> String.valueOf(path.getFileName()))
+                .filter(name -> !name.equals("quorate.lock"))
+                .toList();
     }
 
     Findings run() throws InterruptedException {
@@ -146,5 +148,10 @@ final class ServerFiles {
                 .map(finding -> finding.severity().word() + " "
                         + finding.where().substring(finding.where().lastIndexOf('/') + 1) + ": " + finding.what())
                 .toList();
+    }
+
+    /// Asserts that a sentence fits `pattern`, in which `*` stands for any text.
+    static Consumer<String> like(String pattern) {
+        return line -> assertThat(line).matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
     }
 }

@@ -33,23 +33,17 @@ final class HistoryCommandTest {
 
     @BeforeEach
     void work() {
-        try (DataDirectory directory = DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults())) {
-            StorageWork.recover(directory);
-            directory.epochs().save(1, 1);
-            Stream.of(
-                            new Txn.CreateSession(4000),
-                            create("/a", "one", false),
-                            new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {1, 2}, 1),
-                            create("/a/lock", "", true),
-                            create("/ab", "another", false),
-                            new Txn.Multi(List.of(
-                                    new Txn.SetData(OpCode.SET_DATA, "/a", "three".getBytes(UTF_8), 2),
-                                    new Txn.SetAcl("/a", Acl.READ_ONLY, 1))),
-                            new Txn.CloseSession(List.of("/a/lock")),
-                            new Txn.Delete(OpCode.DELETE, "/a"))
-                    .forEach(txn -> directory.log().append(TxnCodec.toLogged(header(), txn, null)));
-            directory.log().flush();
-        }
+        log(
+                new Txn.CreateSession(4000),
+                create("/a", "one", false),
+                new Txn.SetData(OpCode.SET_DATA, "/a", new byte[] {1, 2}, 1),
+                create("/a/lock", "", true),
+                create("/ab", "another", false),
+                new Txn.Multi(List.of(
+                        new Txn.SetData(OpCode.SET_DATA, "/a", "three".getBytes(UTF_8), 2),
+                        new Txn.SetAcl("/a", Acl.READ_ONLY, 1))),
+                new Txn.CloseSession(List.of("/a/lock")),
+                new Txn.Delete(OpCode.DELETE, "/a"));
     }
 
     private TxnHeader header() {
@@ -118,10 +112,11 @@ final class HistoryCommandTest {
                 .contains("\"zxid\":\"0x100000003\"", "\"before\":\"one\"", "\"after_base64\":\"AQI=\"");
     }
 
-    private void log(Txn txn) {
+    private void log(Txn... txns) {
         try (DataDirectory directory = DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults())) {
             StorageWork.recover(directory);
-            directory.log().append(TxnCodec.toLogged(header(), txn, null));
+            directory.epochs().save(1, 1);
+            Stream.of(txns).forEach(txn -> directory.log().append(TxnCodec.toLogged(header(), txn, null)));
             directory.log().flush();
         }
     }

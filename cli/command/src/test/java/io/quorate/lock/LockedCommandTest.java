@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
-import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.client.Coordinator;
 import io.quorate.client.Lease;
+import io.quorate.command.AtApacheServer;
 import io.quorate.command.CommandRun;
 import io.quorate.runtime.QuorateMain;
 import java.io.BufferedReader;
@@ -28,31 +28,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /// The tests that wait for a session timeout run side by side, each with a server of its own.
-final class LockedCommandTest {
+final class LockedCommandTest extends AtApacheServer {
     private static final String PATH = "/locks/report";
 
-    @TempDir
-    private Path directory;
-
-    private ApacheServer server;
     private ClientSettings settings;
     private final StringWriter err = new StringWriter();
     private final List<ProcessHandle> started = new ArrayList<>();
 
     @BeforeEach
-    void startServer() {
-        server = new ApacheServer(directory.resolve("data"));
+    void chooseSettings() {
         settings = ClientSettings.of(ConnectString.parse(server.address())).withSessionTimeout(Duration.ofSeconds(10));
     }
 
     @AfterEach
-    void stopServer() {
+    void killProcesses() {
         started.forEach(ProcessHandle::destroyForcibly);
-        server.close();
     }
 
     private Coordinator connect() throws InterruptedException {
@@ -157,17 +150,11 @@ final class LockedCommandTest {
     }
 
     private Process lockInAProcess(String script, String... options) throws IOException {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                QuorateMain.class.getName()));
+        List<String> words = new ArrayList<>(List.of(QuorateMain.class.getName()));
         words.addAll(List.of("lock", "-s", server.address(), "--session-timeout", "10"));
         words.addAll(List.of(options));
         words.addAll(List.of(PATH, "--", "sh", "-c", script));
-        return new ProcessBuilder(words)
+        return CommandRun.inAProcess(words)
                 .redirectError(directory.resolve("messages").toFile())
                 .start();
     }
@@ -178,6 +165,7 @@ final class LockedCommandTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("long")
     void theCommandEndsWithItsOwnerAndTheNextOneRuns() throws Exception {
         Process first = lockInAProcess("echo $$; exec sleep 1000");
         try (BufferedReader output = first.inputReader()) {

@@ -2,15 +2,19 @@ package io.quorate.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.ThreeServers;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.FindingsReport;
 import io.quorate.probe.RunningServer;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +24,14 @@ final class MachineCheckTest {
 
     @TempDir
     Path temporary = Path.of("");
+
+    @AutoClose
+    private final ServerSocket election = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+
+    @AutoClose
+    private final Socket closed = ThreeServers.closedPort();
+
+    MachineCheckTest() throws IOException {}
 
     /// @param electionPort server 2 is said to listen there
     private String found(String plan, int electionPort) throws Exception {
@@ -44,53 +56,46 @@ final class MachineCheckTest {
 
     @Test
     void whatNobodyHasLookedAtIsNamed() throws Exception {
-        try (ServerSocket election = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(found("", election.getLocalPort()))
-                    .contains(
-                            "Nobody has looked whether Quorate is installed and finds Java 21 or newer on the machines of"
-                                    + " server 1 (127.0.0.1:21811), on Java 17.0.15; server 2")
-                    .contains("Add to the plan: quorate.version=ssh {host} /opt/quorate/bin/zkServer.sh version")
-                    .contains("Nobody has looked whether clocks agree, and whether the servers reach one another")
-                    .contains("Add to the plan: shell=ssh {host}")
-                    .endsWith("Nothing is wrong; 2 notes.");
-        }
+        assertThat(found("", election.getLocalPort()))
+                .contains("Nobody has looked whether Quorate is installed and finds Java 21 or newer on the machines of"
+                        + " server 1 (127.0.0.1:21811), on Java 17.0.15; server 2")
+                .contains("Add to the plan: quorate.version=ssh {host} /opt/quorate/bin/zkServer.sh version")
+                .contains("Nobody has looked whether clocks agree, and whether the servers reach one another")
+                .contains("Add to the plan: shell=ssh {host}")
+                .endsWith("Nothing is wrong; 2 notes.");
     }
 
     @Test
     void machinesThatAreReadyHaveNothingWrong() throws Exception {
-        try (ServerSocket election = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(found("shell=bash -c\nquorate.version=echo Quorate 0.1.0\n", election.getLocalPort()))
-                    .isEqualTo("Nothing is wrong.");
-        }
+        assertThat(found("shell=bash -c\nquorate.version=echo Quorate 0.1.0\n", election.getLocalPort()))
+                .isEqualTo("Nothing is wrong.");
     }
 
     @Test
     void aPortThatOnlyAnotherMachineCannotReachIsAWarning() throws Exception {
-        assertThat(found("shell=bash -c\nquorate.version=echo Quorate 0.1.0\n", 1))
+        assertThat(found("shell=bash -c\nquorate.version=echo Quorate 0.1.0\n", closed.getLocalPort()))
                 .startsWith("WARNING server 1 (127.0.0.1:21811) From its machine these ports of other servers cannot be"
-                        + " reached: 127.0.0.1:1.")
+                        + " reached: 127.0.0.1:" + closed.getLocalPort() + ".")
                 .endsWith("1 warning.");
     }
 
     @Test
     void aClockThatIsLateIsAWarningAndAMissingJavaAnError() throws Exception {
-        try (ServerSocket election = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            String plan = """
+        String plan = """
                     shell=echo 1000000000 #
                     quorate.version=echo Quorate needs Java 21; exit 1
                     server.2.quorate.version=echo Apache ZooKeeper, version 3.9.6
                     """;
-            assertThat(found(plan, election.getLocalPort()))
-                    .contains("What is to be started there does not run: it said 'Quorate needs Java 21'.")
-                    .contains("What is to be started there is not Quorate: it said 'Apache ZooKeeper, version 3.9.6'.")
-                    .containsPattern("Its clock is \\d+ s behind that of this machine")
-                    .endsWith("2 errors, 1 warning.");
-        }
+        assertThat(found(plan, election.getLocalPort()))
+                .contains("What is to be started there does not run: it said 'Quorate needs Java 21'.")
+                .contains("What is to be started there is not Quorate: it said 'Apache ZooKeeper, version 3.9.6'.")
+                .containsPattern("Its clock is \\d+ s behind that of this machine")
+                .endsWith("2 errors, 1 warning.");
     }
 
     @Test
     void aShellThatLeadsNowhereIsAWarning() throws Exception {
-        assertThat(found("shell=echo no route to host #\nquorate.version=echo Quorate\n", 1))
+        assertThat(found("shell=echo no route to host #\nquorate.version=echo Quorate\n", closed.getLocalPort()))
                 .contains("'echo no route to host #' does not get there: it said 'no route to host'.");
     }
 }

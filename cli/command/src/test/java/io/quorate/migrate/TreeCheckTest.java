@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
-import io.quorate.client.ClientSettings;
-import io.quorate.client.ConnectString;
 import io.quorate.client.CreateMode;
+import io.quorate.command.AtApacheServer;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.doctor.findings.Finding;
 import io.quorate.doctor.findings.Findings;
@@ -15,7 +14,6 @@ import io.quorate.doctor.findings.Severity;
 import io.quorate.model.Acl;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.client.Response;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
@@ -24,54 +22,33 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The znodes are at Apache's server, which accepts deep trees.
-final class TreeCheckTest {
+final class TreeCheckTest extends AtApacheServer {
     private static final int LEVELS = 20;
 
-    @TempDir
-    private Path directory;
-
-    private ApacheServer server;
+    @AutoClose
     private Client client;
 
     @BeforeEach
     void start() {
-        server = new ApacheServer(directory);
-        client = Client.open(ClientSettings.of(ConnectString.parse(server.address())), ignored -> {});
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        server.close();
-    }
-
-    private CompletableFuture<Response.Created> creating(String path, String data, List<Acl> acl) {
-        return client.create(path, data.getBytes(UTF_8), acl, CreateMode.PERSISTENT, 0);
+        client = openClient();
     }
 
     private void create(String... paths) throws Exception {
         for (String path : paths) {
-            Client.await(creating(path, "", Acl.OPEN));
+            Client.await(client.create(path, new byte[0], Acl.OPEN, CreateMode.PERSISTENT, 0));
         }
     }
 
     private void createLevels(String name, int levels) throws Exception {
-        List<CompletableFuture<Response.Created>> calls = new ArrayList<>();
         for (int level = 1; level <= levels; level++) {
-            calls.add(creating(name.repeat(level), "", Acl.OPEN));
-        }
-        for (CompletableFuture<Response.Created> call : calls) {
-            Client.await(call);
+            create(name.repeat(level));
         }
     }
 

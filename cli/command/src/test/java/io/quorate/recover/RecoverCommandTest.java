@@ -9,7 +9,6 @@ import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Rejoin;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,6 +20,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +33,11 @@ final class RecoverCommandTest {
     @TempDir
     Path directory;
 
-    private static CommandRun recover(ThreeServers servers, Object... options) {
+    @AutoClose
+    @SuppressWarnings("NullAway.Init") // each test has its own settings
+    private ThreeServers servers;
+
+    private CommandRun recover(Object... options) {
         List<Object> arguments = new ArrayList<>(List.of(servers.config(SURVIVOR), "--yes"));
         arguments.addAll(List.of(options));
         return CommandRun.of(new RecoverCommand(), arguments.toArray());
@@ -53,7 +57,7 @@ final class RecoverCommandTest {
         }
     }
 
-    private static List<String> children(ThreeServers servers, int id) throws Exception {
+    private List<String> children(int id) throws Exception {
         ZooKeeper client = servers.connect(id);
         try {
             while (true) {
@@ -70,18 +74,18 @@ final class RecoverCommandTest {
     }
 
     /// Leaves the survivor stopped and the others running.
-    private static void writeWithAndWithoutSurvivor(ThreeServers servers) throws Exception {
+    private void writeWithAndWithoutSurvivor() throws Exception {
         ZooKeeper client = servers.connect(1);
         create(client, "/kept", PERSISTENT);
         create(client, "/lock", EPHEMERAL);
-        assertThat(children(servers, SURVIVOR)).contains("kept", "lock");
+        assertThat(children(SURVIVOR)).contains("kept", "lock");
         servers.stop(SURVIVOR);
         create(client, "/lost", PERSISTENT);
-        assertThat(children(servers, 2)).contains("lost");
+        assertThat(children(2)).contains("lost");
         client.close();
     }
 
-    private static void startAloneAndWrite(ThreeServers servers) throws Exception {
+    private void startAloneAndWrite() throws Exception {
         servers.launch(SURVIVOR);
         servers.await(() -> servers.status(SURVIVOR).serving());
         ZooKeeper client = servers.connect(SURVIVOR);
@@ -89,93 +93,83 @@ final class RecoverCommandTest {
         client.close();
     }
 
-    private static List<String> names(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve("version-2"))) {
-            return files.map(file -> file.getFileName().toString()).toList();
-        }
-    }
-
     @Test
     void theSurvivorServesAloneUntilItsConfigurationIsPutBack() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "group.1=1:2:3\n").start()) {
-            Path config = servers.config(SURVIVOR);
-            Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
-            assertThat(recover(servers).refused()).contains("The server must be stopped");
-            writeWithAndWithoutSurvivor(servers);
-            servers.stop();
-            servers.launch(2);
-            assertThat(recover(servers).refused()).contains("the data of servers 2 and 3 makes a quorum");
-            servers.stop(2);
+        servers = new ThreeServers(directory, "group.1=1:2:3\n").start();
+        Path config = servers.config(SURVIVOR);
+        Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
+        assertThat(recover().refused()).contains("The server must be stopped");
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        servers.launch(2);
+        assertThat(recover().refused()).contains("the data of servers 2 and 3 makes a quorum");
+        servers.stop(2);
 
-            assertThat(recover(servers).succeeded())
-                    .contains("Server 1 cannot be reached", "Recovered at epoch 100300", "cp " + config);
-            assertThat(recover(servers).refused()).contains("No recovery is needed");
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(config)))
-                    .isEqualTo("rw-------");
-            startAloneAndWrite(servers);
-            assertThat(children(servers, SURVIVOR)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+        assertThat(recover().succeeded())
+                .contains("Server 1 cannot be reached", "Recovered at epoch 100300", "cp " + config);
+        assertThat(recover().refused()).contains("No recovery is needed");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(config)))
+                .isEqualTo("rw-------");
+        startAloneAndWrite();
+        assertThat(children(SURVIVOR)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
 
-            for (int id : List.of(1, 2)) {
-                servers.launch(id);
-                servers.await(() -> servers.status(id).rejoining().reason() == Rejoin.SUPERSEDED);
-            }
-            Files.copy(Path.of(config + ".before-recovery-100300"), config, StandardCopyOption.REPLACE_EXISTING);
-            servers.stop(SURVIVOR);
-            servers.start();
-            for (int id : ThreeServers.IDS) {
-                assertThat(children(servers, id)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
-                assertThat(names(servers.log(id))).anyMatch(name -> name.matches("replaced-.*-log\\..*"));
-            }
+        for (int id : List.of(1, 2)) {
+            servers.launch(id);
+            servers.await(() -> servers.status(id).rejoining().reason() == Rejoin.SUPERSEDED);
+        }
+        Files.copy(Path.of(config + ".before-recovery-100300"), config, StandardCopyOption.REPLACE_EXISTING);
+        servers.stop(SURVIVOR);
+        servers.start();
+        for (int id : ThreeServers.IDS) {
+            assertThat(children(id)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+            assertThat(servers.log(id).resolve("version-2")).isDirectoryContaining("glob:**/replaced-*-log.*");
         }
     }
 
     @Test
     void withReconfigurationLostServersReturnAndGetTheirVotesBack() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "reconfigEnabled=true\nskipACL=yes\n").start()) {
-            writeWithAndWithoutSurvivor(servers);
-            servers.stop();
-            String members = recover(servers).succeeded().replaceFirst("(?s).*reconfig -members '(.*)'.*", "$1");
-            startAloneAndWrite(servers);
-            servers.start();
-            servers.await(() ->
-                    Stream.of(1, 2).noneMatch(id -> servers.status(id).config().mayLead(new ServerId(id))));
-            var admin = new ZooKeeperAdmin(servers.address(SURVIVOR), 40_000, _ -> {});
-            while (servers.status(SURVIVOR).config().groups() != null) {
-                try {
-                    byte[] _ = admin.reconfigure(null, null, members, -1, null);
-                } catch (KeeperException.ConnectionLossException
-                        | KeeperException.NewConfigNoQuorum
-                        | KeeperException.ReconfigInProgress _) {
-                    // Try again.
-                }
+        servers = new ThreeServers(directory, "reconfigEnabled=true\nskipACL=yes\n").start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        String members = recover().succeeded().replaceFirst("(?s).*reconfig -members '(.*)'.*", "$1");
+        startAloneAndWrite();
+        servers.start();
+        servers.await(() ->
+                Stream.of(1, 2).noneMatch(id -> servers.status(id).config().mayLead(new ServerId(id))));
+        var admin = new ZooKeeperAdmin(servers.address(SURVIVOR), 40_000, _ -> {});
+        while (servers.status(SURVIVOR).config().groups() != null) {
+            try {
+                byte[] _ = admin.reconfigure(null, null, members, -1, null);
+            } catch (KeeperException.ConnectionLossException
+                    | KeeperException.NewConfigNoQuorum
+                    | KeeperException.ReconfigInProgress _) {
+                // Try again.
             }
-            admin.close();
-            servers.await(() ->
-                    Stream.of(1, 2).allMatch(id -> servers.status(id).config().groups() == null));
-            servers.stop(SURVIVOR);
-            assertThat(children(servers, 1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
         }
+        admin.close();
+        servers.await(
+                () -> Stream.of(1, 2).allMatch(id -> servers.status(id).config().groups() == null));
+        servers.stop(SURVIVOR);
+        assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
     }
 
     @Test
     void argumentsAreCheckedAndKeptMembersChangeNoConfiguration() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "")) {
-            assertThat(recover(servers).refused()).contains("has no data to continue from");
-            servers.start();
-            writeWithAndWithoutSurvivor(servers);
-            servers.stop();
-            String config = Files.readString(servers.config(SURVIVOR));
-            assertThat(recover(servers, "--lost", 7).refused()).contains("--lost is 7");
-            assertThat(recover(servers, "--epoch", 1).refused()).contains("The new epoch is 1, expected more than");
+        servers = new ThreeServers(directory, "");
+        assertThat(recover().refused()).contains("has no data to continue from");
+        servers.start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        String config = Files.readString(servers.config(SURVIVOR));
+        assertThat(recover("--lost", 7).refused()).contains("--lost is 7");
+        assertThat(recover("--epoch", 1).refused()).contains("The new epoch is 1, expected more than");
 
-            assertThat(recover(servers, "--keep-members", "--epoch", 5000).succeeded())
-                    .contains("It serves when a quorum");
-            assertThat(servers.config(SURVIVOR)).hasContent(config);
-            servers.launch(SURVIVOR);
-            servers.launch(1);
-            servers.await(() -> servers.status(1).serving());
-            assertThat(servers.status(1).epoch()).isGreaterThan(5000);
-            assertThat(children(servers, 1)).containsExactlyInAnyOrder("zookeeper", "kept");
-        }
+        assertThat(recover("--keep-members", "--epoch", 5000).succeeded()).contains("It serves when a quorum");
+        assertThat(servers.config(SURVIVOR)).hasContent(config);
+        servers.launch(SURVIVOR);
+        servers.launch(1);
+        servers.await(() -> servers.status(1).serving());
+        assertThat(servers.status(1).epoch()).isGreaterThan(5000);
+        assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept");
     }
 }

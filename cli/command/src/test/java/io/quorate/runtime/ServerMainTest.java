@@ -2,6 +2,7 @@ package io.quorate.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +22,6 @@ final class ServerMainTest {
     @TempDir
     Path directory;
 
-    private record End(int code, String output) {}
-
     private final List<Process> processes = new ArrayList<>();
 
     @AfterEach
@@ -31,38 +30,30 @@ final class ServerMainTest {
     }
 
     @Test
+    @Tag("long")
     void withoutArgumentsItTellsItsUsage() throws Exception {
-        End end = run();
-
-        assertThat(end.code()).isEqualTo(2);
-        assertThat(end.output()).contains("Usage: ");
+        assertThat(run().failed(2)).contains("Usage: ");
     }
 
     @Test
     void aConfigurationThatCannotBeUsedIsNamed() throws Exception {
         Path file = Files.writeString(directory.resolve("zoo.cfg"), "clientPort=2181\n");
-        End end = run(file.toString());
-
-        assertThat(end.code()).isEqualTo(2);
-        assertThat(end.output()).contains("dataDir is not set", "Invalid config, exiting abnormally");
+        assertThat(run(file.toString()).failed(2)).contains("dataDir is not set", "Invalid config, exiting abnormally");
     }
 
     @Test
     void aDirectoryThatCannotBeUsedIsNamed() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "not a directory");
-        End end = run("0", file.toString());
-
-        assertThat(end.code()).isEqualTo(3);
-        assertThat(end.output()).contains("Unable to access datadir, exiting abnormally");
+        assertThat(run("0", file.toString()).failed(3)).contains("Unable to access datadir, exiting abnormally");
     }
 
     @Test
+    @Tag("long")
     void aPortThatIsTakenIsNamed() throws Exception {
         try (ServerSocket taken = new ServerSocket(0)) {
-            End end = run(Integer.toString(taken.getLocalPort()), directory.toString());
-
-            assertThat(end.code()).isEqualTo(1);
-            assertThat(end.output()).contains("Is another server running there?");
+            assertThat(run(Integer.toString(taken.getLocalPort()), directory.toString())
+                            .failed(1))
+                    .contains("Is another server running there?");
         }
     }
 
@@ -79,7 +70,7 @@ final class ServerMainTest {
                     electionPortBindRetry=1
                     server.1=127.0.0.1:1:%d
                     """.formatted(directory, taken.getLocalPort()));
-            assertThat(run(file.toString()).code()).isEqualTo(14);
+            assertThat(run(file.toString()).exitCode()).isEqualTo(14);
         }
     }
 
@@ -101,25 +92,18 @@ final class ServerMainTest {
         assertThat(output).contains("binding to port", "Peer state changed: ", "Stopped");
     }
 
-    private End run(String... arguments) throws IOException, InterruptedException {
+    private CommandRun run(String... arguments) throws IOException, InterruptedException {
         Process process = start(arguments);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return new End(process.exitValue(), output);
+        return new CommandRun(process.waitFor(), "", output);
     }
 
     private Process start(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                // What operators get, instead of what tests are content with.
-                "-Dlogback.configurationFile=logback.xml",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ServerMain.class.getName()));
+        // The logging that operators get, instead of that of the tests.
+        var command = new ArrayList<>(List.of("-Dlogback.configurationFile=logback.xml", ServerMain.class.getName()));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process process =
+                CommandRun.inAProcess(command).redirectErrorStream(true).start();
         processes.add(process);
         return process;
     }

@@ -1,15 +1,15 @@
 package io.quorate.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
 import org.apache.zookeeper.ZooKeeperMain;
-import org.apache.zookeeper.util.ServiceUtils;
-import org.jspecify.annotations.Nullable;
 
 /// Apache's own command line, in this process. It keeps the streams that it finds when it is loaded, so
 /// these are exchanged once, for streams whose target changes.
@@ -18,16 +18,30 @@ final class ApacheShell {
     private static final Switch ERR = new Switch(System.err);
 
     static {
-        System.setOut(new PrintStream(OUT, true, StandardCharsets.UTF_8));
-        System.setErr(new PrintStream(ERR, true, StandardCharsets.UTF_8));
-        ServiceUtils.setSystemExitProcedure(code -> {
-            throw new Exit(code);
-        });
+        System.setOut(new PrintStream(OUT, true, UTF_8));
+        System.setErr(new PrintStream(ERR, true, UTF_8));
     }
 
     private ApacheShell() {}
 
-    static Outcome run(String server, List<String> words) throws IOException, InterruptedException {
+    /// Loaded only after the streams are exchanged.
+    private static final class OneCommand extends ZooKeeperMain {
+        OneCommand(List<String> arguments) throws IOException, InterruptedException {
+            super(arguments.toArray(new String[0]));
+        }
+
+        /// A session that stayed open would print events into the output of later tests, and
+        /// reconnect to their ports. Closing it sleeps for 100 ms.
+        int execute(ExecutorService closing) throws IOException, InterruptedException {
+            processCmd(cl);
+            printWatches = false;
+            var _ = closing.submit(() -> zk.close(60_000));
+            return exitCode;
+        }
+    }
+
+    static Outcome run(String server, List<String> words, ExecutorService closing)
+            throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("-server", server));
         arguments.addAll(words);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -35,24 +49,11 @@ final class ApacheShell {
         OUT.target = out;
         ERR.target = err;
         try {
-            ZooKeeperMain.main(arguments.toArray(new String[0]));
-            return new Outcome(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), -1);
-        } catch (Exit exit) {
-            return new Outcome(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), exit.code);
+            int exitCode = new OneCommand(arguments).execute(closing);
+            return new Outcome(out.toString(UTF_8), err.toString(UTF_8), exitCode);
         } finally {
             OUT.target = OUT.copy;
             ERR.target = ERR.copy;
-        }
-    }
-
-    /// Instead of the end of the process. An error, so that nobody on its way takes it for a failed command.
-    private static final class Exit extends Error {
-        private static final long serialVersionUID = 1L;
-
-        private final int code;
-
-        Exit(@Nullable Integer code) {
-            this.code = code == null ? 0 : code;
         }
     }
 

@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
-import io.quorate.client.ClientSettings;
-import io.quorate.client.ConnectString;
 import io.quorate.client.CreateMode;
+import io.quorate.command.AtApacheServer;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import java.io.ByteArrayOutputStream;
@@ -18,26 +16,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Commands that bring znodes into files and elsewhere, and what is said to programs, at Apache's server.
 @Timeout(60)
-final class FileCommandsTest {
-    @TempDir
-    private Path directory;
-
-    @AutoClose
-    private ApacheServer server;
-
+final class FileCommandsTest extends AtApacheServer {
     @BeforeEach
     void plant() throws Exception {
-        server = new ApacheServer(directory);
         run("create", "/app", "top");
         run("create", "/app/text", "one\ntwo", "world:anyone:rwa");
         run("create", "-s", "/app/job-", "first");
@@ -83,7 +72,7 @@ final class FileCommandsTest {
         for (String text : List.of("word ", "a😀", "\u007f\u0085 \u2028\ufeff\uffff\t \r\n")) {
             values.add(text.repeat(1_000_000 / text.getBytes(UTF_8).length).getBytes(UTF_8));
         }
-        try (Client client = Client.open(ClientSettings.of(ConnectString.parse(server.address())), _ -> {})) {
+        try (Client client = openClient()) {
             // The parent has a counter, which is raised by creating and deleting children.
             List<String> names = List.of("counting", " #: - \"'\\ ", "\u202e数据", "null");
             for (int i = 0; i < names.size(); i++) {

@@ -2,8 +2,8 @@ package io.quorate.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.apache.ApacheServer;
 import io.quorate.client.ClientSettings;
+import io.quorate.command.AtApacheServer;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
@@ -14,30 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The commands that `quorate shell` has of its own, at Apache's server.
 @Timeout(120)
-final class OwnCommandsTest {
+final class OwnCommandsTest extends AtApacheServer {
     /// Nobody knows the password.
     private static final String OTHERS = "digest:other:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=:cdrwa";
 
     private static final int INCOMPLETE = 3;
-
-    @TempDir
-    private Path directory;
-
-    @AutoClose
-    private ApacheServer server;
-
-    @BeforeEach
-    void start() {
-        server = new ApacheServer(directory);
-    }
 
     private Outcome run(String... words) throws Exception {
         return Outcome.ofQuorate(server.address(), words);

@@ -2,11 +2,12 @@ package io.quorate.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.apache.ApacheServer;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.CreateMode;
+import io.quorate.command.AtApacheServer;
 import io.quorate.command.ClientConfiguration;
+import io.quorate.command.ThreeServers;
 import io.quorate.model.Acl;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.session.Command;
@@ -17,41 +18,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jline.reader.Candidate;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// How `quorate shell` differs from `zkCli.sh`, at Apache's server.
-final class QuorateShellTest {
-    @TempDir
-    private Path directory;
-
-    @AutoClose
-    private ApacheServer server;
-
-    @BeforeEach
-    void start() {
-        server = new ApacheServer(directory);
-    }
+final class QuorateShellTest extends AtApacheServer {
+    private Duration sessionTimeout = Duration.ofSeconds(10);
 
     private ShellSession session(PrintStream out, PrintStream err) {
         ShellSession shell = new ShellSession(
-                ShellStyle.QUORATE,
-                servers -> ClientSettings.of(servers).withSessionTimeout(Duration.ofSeconds(1)),
-                out,
-                err);
+                ShellStyle.QUORATE, servers -> ClientSettings.of(servers).withSessionTimeout(sessionTimeout), out, err);
         shell.expect(server.address());
         return shell;
     }
@@ -77,9 +62,7 @@ final class QuorateShellTest {
 
     @Test
     void aServerThatRefusesIsNamedAtOnce() throws Exception {
-        // Bound, but nobody listens.
-        try (Socket port = new Socket()) {
-            port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (Socket port = ThreeServers.closedPort()) {
             String address = "127.0.0.1:" + port.getLocalPort();
             assertThat(Outcome.ofQuorate(address, "ls", "/"))
                     .isEqualTo(new Outcome("", "Cannot connect to " + address + ": Connection refused\n", 1));
@@ -90,6 +73,14 @@ final class QuorateShellTest {
     void aSilentServerIsAwaitedAsLongAsWanted() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
+            // Only the session is left waiting, and not the `srvr` with which the shell looks for a reason.
+            var _ = ForkJoinPool.commonPool().submit(() -> {
+                try (silent;
+                        var _ = silent.accept();
+                        Socket probe = silent.accept()) {
+                    return probe.getInputStream().read();
+                }
+            });
             assertThat(Outcome.ofQuorate(address, "--connect-timeout", "100ms", "ls", "/"))
                     .isEqualTo(new Outcome("", "Cannot connect to " + address + ": no reply within 100 ms\n", 1));
         }
@@ -172,6 +163,7 @@ final class QuorateShellTest {
 
     @Test
     void anExpiredSessionIsReplacedWithItsIdentities() throws Exception {
+        sessionTimeout = Duration.ofSeconds(1);
         BlockingQueue<String> notices = new LinkedBlockingQueue<>();
         try (ShellSession shell = session(nowhere(), nowhere())) {
             shell.printEventsWith(notices::add);
@@ -181,6 +173,7 @@ final class QuorateShellTest {
             assertThat(notices.take()).isEqualTo("Connection lost. Reconnecting ...");
             assertThat(notices.take()).startsWith("Session expired");
             assertThat(shell.state()).isEqualTo(ConnectionState.EXPIRED);
+            sessionTimeout = Duration.ofSeconds(10);
             server.start();
             assertThat(shell.await(shell.client().whoAmI()))
                     .anyMatch(identity -> identity.id().equals("me"));
@@ -201,8 +194,7 @@ final class QuorateShellTest {
 
     @Test
     void aFailedConnectKeepsTheSession() throws Exception {
-        try (Socket port = new Socket()) {
-            port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (Socket port = ThreeServers.closedPort()) {
             Outcome outcome = pipe("""
                     create -e /e mine
                     connect 127.0.0.1:%d

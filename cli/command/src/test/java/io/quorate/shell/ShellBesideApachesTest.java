@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.apache.ApacheServer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,11 +26,13 @@ final class ShellBesideApachesTest {
 
     private void compare(Sameness sameness, String lines) throws Exception {
         try (ApacheServer theirs = new ApacheServer(directory.resolve("theirs"));
-                ApacheServer ours = new ApacheServer(directory.resolve("ours"))) {
+                ApacheServer ours = new ApacheServer(directory.resolve("ours"));
+                ExecutorService closing = Executors.newCachedThreadPool()) {
             SoftAssertions all = new SoftAssertions();
             for (String line : lines.lines().toList()) {
                 List<String> words = words(line);
-                Outcome expected = ApacheShell.run(theirs.address(), words).settled();
+                Outcome expected =
+                        ApacheShell.run(theirs.address(), words, closing).settled();
                 Outcome got = Outcome.at(ours.address(), words).settled();
                 all.assertThat(got.out()).as(line).isEqualTo(expected.out());
                 all.assertThat(got.exitCode()).as(line).isEqualTo(expected.exitCode());
@@ -273,8 +277,9 @@ final class ShellBesideApachesTest {
 
     @Test
     void unknownCommandsAreAnsweredWithAllUsages() throws Exception {
-        try (ApacheServer server = new ApacheServer(directory)) {
-            Outcome theirs = ApacheShell.run(server.address(), List.of("nonsense"));
+        try (ApacheServer server = new ApacheServer(directory);
+                ExecutorService closing = Executors.newCachedThreadPool()) {
+            Outcome theirs = ApacheShell.run(server.address(), List.of("nonsense"), closing);
             Outcome ours = Outcome.at(server.address(), List.of("nonsense"));
             assertThat(ours.err().lines().toList())
                     .containsAll(theirs.err().lines().toList());

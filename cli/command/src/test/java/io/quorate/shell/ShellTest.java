@@ -2,37 +2,23 @@ package io.quorate.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.apache.ApacheServer;
 import io.quorate.client.ClientSettings;
+import io.quorate.command.AtApacheServer;
+import io.quorate.command.ThreeServers;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.commands.EnsembleCommands;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// What our shell does of its own, at Apache's server.
-final class ShellTest {
-    @TempDir
-    private Path directory;
-
-    @AutoClose
-    private ApacheServer server;
-
-    @BeforeEach
-    void start() {
-        server = new ApacheServer(directory);
-    }
-
+final class ShellTest extends AtApacheServer {
     /// Types `lines` at the prompt of a new shell.
     private Outcome type(String lines) throws IOException, InterruptedException {
         return Outcome.ofLines(lines, (out, err) -> {
@@ -41,12 +27,6 @@ final class ShellTest {
             shell.client().awaitConnected(10_000);
             return shell;
         });
-    }
-
-    private static int deadPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @Test
@@ -185,17 +165,19 @@ final class ShellTest {
 
     @Test
     void silentServersAreNamed() throws Exception {
-        String dead = "127.0.0.1:" + deadPort();
-        assertThat(Outcome.at(dead, List.of("ls", "/")))
-                .isEqualTo(new Outcome(
-                        "Connecting to " + dead + "\n",
-                        "KeeperErrorCode = ConnectionLoss for / (" + dead + ": Connection refused)\n",
-                        1));
-        assertThat(Outcome.of("-server", dead, "-timeout", "300", "-waitforconnection", "ls", "/"))
-                .isEqualTo(new Outcome(
-                        "Connecting to " + dead + "\n",
-                        "No server answered within 300 ms: " + dead + ": Connection refused\n",
-                        1));
+        try (Socket closed = ThreeServers.closedPort()) {
+            String dead = "127.0.0.1:" + closed.getLocalPort();
+            assertThat(Outcome.at(dead, List.of("ls", "/")))
+                    .isEqualTo(new Outcome(
+                            "Connecting to " + dead + "\n",
+                            "KeeperErrorCode = ConnectionLoss for / (" + dead + ": Connection refused)\n",
+                            1));
+            assertThat(Outcome.of("-server", dead, "-timeout", "300", "-waitforconnection", "ls", "/"))
+                    .isEqualTo(new Outcome(
+                            "Connecting to " + dead + "\n",
+                            "No server answered within 300 ms: " + dead + ": Connection refused\n",
+                            1));
+        }
     }
 
     @Test

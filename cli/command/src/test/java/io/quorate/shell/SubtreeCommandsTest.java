@@ -2,25 +2,15 @@ package io.quorate.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.apache.ApacheServer;
-import java.nio.file.Path;
+import io.quorate.command.AtApacheServer;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Commands about a znode with everything below it, at Apache's server.
-final class SubtreeCommandsTest {
-    @TempDir
-    private Path directory;
-
-    @AutoClose
-    private ApacheServer server;
-
+final class SubtreeCommandsTest extends AtApacheServer {
     @BeforeEach
     void plant() throws Exception {
-        server = new ApacheServer(directory);
         for (String path : List.of("/app", "/app/config", "/app/config/db", "/app/locks", "/app/locks/lock-1")) {
             run("create", path, "data of " + path);
         }

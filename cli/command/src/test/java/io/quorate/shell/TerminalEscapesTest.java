@@ -2,9 +2,9 @@ package io.quorate.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.apache.ApacheServer;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.CreateMode;
+import io.quorate.command.AtApacheServer;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.shell.commands.Commands;
@@ -13,20 +13,15 @@ import io.quorate.shell.session.ShellStyle;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import org.jline.reader.Candidate;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Paths, ACL ids and data cannot reverse, hide or forge what the shell shows on a terminal.
-final class TerminalEscapesTest {
+final class TerminalEscapesTest extends AtApacheServer {
     private static final String PATH = "/app/a\u202eb\u200bc";
     private static final String HIDDEN = "[\u202e\u200b\u2066\u001b\u009b\\x{e0041}]";
-
-    @TempDir
-    private Path directory;
 
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
@@ -40,8 +35,7 @@ final class TerminalEscapesTest {
     @CsvSource({"QUORATE,false", "QUORATE,true", "ZOOKEEPER,false"})
     void everyCommandEscapesThem(ShellStyle style, boolean json) throws Exception {
         PrintStream terminal = new PrintStream(screen, true, StandardCharsets.UTF_8);
-        try (ApacheServer server = new ApacheServer(directory);
-                ShellSession shell = new ShellSession(style, ClientSettings::of, terminal, terminal)) {
+        try (ShellSession shell = new ShellSession(style, ClientSettings::of, terminal, terminal)) {
             shell.useTerminal(question -> {
                 terminal.print(question);
                 return "no";

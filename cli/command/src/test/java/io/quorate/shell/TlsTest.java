@@ -7,9 +7,10 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.transport.tls.KeyFile;
+import io.quorate.transport.tls.KeyMaterial;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -20,10 +21,8 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,18 +38,7 @@ final class TlsTest {
     static void makeKeys() throws Exception {
         for (String who : List.of("server", "client")) {
             Path store = directory.resolve(who + ".p12");
-            keytool(
-                    "-genkeypair",
-                    "-alias",
-                    who,
-                    "-keyalg",
-                    "EC",
-                    "-dname",
-                    "CN=" + who,
-                    "-ext",
-                    "SAN=ip:127.0.0.1",
-                    "-keystore",
-                    store.toString());
+            keytool(store, "-genkeypair -alias %s -keyalg EC -dname CN=%1$s -ext SAN=ip:127.0.0.1".formatted(who));
             Files.writeString(
                     directory.resolve(who + ".crt.pem"),
                     pem("CERTIFICATE", load(who).getCertificate(who).getEncoded()));
@@ -70,36 +58,27 @@ final class TlsTest {
                 .formatted(label, Base64.getMimeEncoder().encodeToString(content));
     }
 
-    private static void keytool(String... arguments) throws IOException, InterruptedException {
+    private static void keytool(Path store, String arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-storepass", PASSWORD, "-storetype", "PKCS12"));
+        command.addAll(List.of(arguments.split(" ", -1)));
+        command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-storetype", "PKCS12"));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
     }
 
     private static KeyStore load(String who) throws Exception {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(directory.resolve(who + ".p12"))) {
-            store.load(in, PASSWORD.toCharArray());
-        }
-        return store;
+        return KeyStore.getInstance(directory.resolve(who + ".p12").toFile(), PASSWORD.toCharArray());
     }
 
     /// Wants a certificate of the client and answers one handshake.
     private static SSLServerSocket serve() throws Exception {
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(load("server"), PASSWORD.toCharArray());
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        trusted.setCertificateEntry("client", load("client").getCertificate("client"));
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
+        var keys = KeyMaterial.keyManagers(new KeyFile(directory.resolve("server.p12"), KeyFile.Form.PKCS12, PASSWORD));
+        var trust = KeyMaterial.trustManagers(new KeyFile(directory.resolve("client.crt.pem"), KeyFile.Form.PEM, null));
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        context.init(keys, trust, null);
         SSLServerSocket socket = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress());
         socket.setNeedClientAuth(true);

@@ -3,6 +3,7 @@ package io.quorate.toolkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
+import io.quorate.command.LocalFiles;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -14,10 +15,8 @@ import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,8 +78,6 @@ final class CleanupCommandTest {
     }
 
     private List<Path> files() throws Exception {
-        try (Stream<Path> files = Files.list(data.resolve("version-2"))) {
-            return files.sorted().toList();
-        }
+        return LocalFiles.list(data.resolve("version-2"));
     }
 }

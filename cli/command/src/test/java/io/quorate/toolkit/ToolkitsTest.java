@@ -39,6 +39,7 @@ import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,30 +61,20 @@ final class ToolkitsTest {
 
     @BeforeEach
     void letApacheWrite() throws Exception {
-        FileTxnLog txns = new FileTxnLog(directory.toFile());
         byte[] data = "a,b%}".getBytes(UTF_8);
-        List<Record> records = List.of(
-                new CreateSessionTxn(4000),
-                new CreateTxn("/a", data, Ids.OPEN_ACL_UNSAFE, false, 1),
-                new CreateTxn("/a/e", null, Ids.READ_ACL_UNSAFE, true, 1),
-                new CreateContainerTxn("/c", data, Ids.OPEN_ACL_UNSAFE, 2),
-                new CreateTTLTxn("/t", data, Ids.OPEN_ACL_UNSAFE, 3, 1000),
-                new SetDataTxn("/a", "ü".getBytes(UTF_8), 1),
-                new SetACLTxn("/a", Ids.CREATOR_ALL_ACL, 1),
-                new DeleteTxn("/a/e,f"),
-                new ErrorTxn(-101),
-                new CloseSessionTxn(List.of("/a/e")));
-        int[] types = {
-            OpCode.createSession, OpCode.create, OpCode.create2, OpCode.createContainer, OpCode.createTTL,
-            OpCode.setData, OpCode.setACL, OpCode.delete, OpCode.error, OpCode.closeSession
-        };
-        for (int i = 0; i < types.length; i++) {
-            TxnHeader header = new TxnHeader(SESSION, i, i + 1, 1_700_000_000_000L + i, types[i]);
-            assertThat(txns.append(new Request(SESSION, i, types[i], header, records.get(i), i + 1)))
-                    .isTrue();
+        try (FileTxnLog txns = new FileTxnLog(directory.toFile())) {
+            append(txns, 1, OpCode.createSession, new CreateSessionTxn(4000));
+            append(txns, 2, OpCode.create, new CreateTxn("/a", data, Ids.OPEN_ACL_UNSAFE, false, 1));
+            append(txns, 3, OpCode.create2, new CreateTxn("/a/e", null, Ids.READ_ACL_UNSAFE, true, 1));
+            append(txns, 4, OpCode.createContainer, new CreateContainerTxn("/c", data, Ids.OPEN_ACL_UNSAFE, 2));
+            append(txns, 5, OpCode.createTTL, new CreateTTLTxn("/t", data, Ids.OPEN_ACL_UNSAFE, 3, 1000));
+            append(txns, 6, OpCode.setData, new SetDataTxn("/a", "ü".getBytes(UTF_8), 1));
+            append(txns, 7, OpCode.setACL, new SetACLTxn("/a", Ids.CREATOR_ALL_ACL, 1));
+            append(txns, 8, OpCode.delete, new DeleteTxn("/a/e,f"));
+            append(txns, 9, OpCode.error, new ErrorTxn(-101));
+            append(txns, 10, OpCode.closeSession, new CloseSessionTxn(List.of("/a/e")));
+            txns.commit();
         }
-        txns.commit();
-        txns.close();
         log = directory.resolve("log.1");
 
         DataTree tree = new DataTree();
@@ -93,11 +84,15 @@ final class ToolkitsTest {
         snapshot = writeSnapshot("snapshot.7", tree, Map.of(SESSION, 4000));
     }
 
-    private static void writeLog(Path folder, long zxid, int type, Record txn) throws IOException {
+    private static void append(FileTxnLog txns, int zxid, int type, Record txn) throws IOException {
+        TxnHeader header = new TxnHeader(SESSION, zxid - 1, zxid, 1_700_000_000_000L + zxid, type);
+        assertThat(txns.append(new Request(SESSION, zxid - 1, type, header, txn, zxid)))
+                .isTrue();
+    }
+
+    private static void writeLog(Path folder, int zxid, int type, Record txn) throws IOException {
         try (FileTxnLog txns = new FileTxnLog(folder.toFile())) {
-            TxnHeader header = new TxnHeader(SESSION, 1, zxid, 1, type);
-            assertThat(txns.append(new Request(SESSION, 1, type, header, txn, zxid)))
-                    .isTrue();
+            append(txns, zxid, type, txn);
             txns.commit();
         }
     }
@@ -299,6 +294,7 @@ final class ToolkitsTest {
 
     /// Nobody shall take it for damage that somebody had a larger `jute.maxbuffer`.
     @Test
+    @Tag("long")
     void whatIsTooLongForTheToolsIsNotCalledDamaged() throws Exception {
         byte[] data = new byte[65 << 20];
         writeLog(directory, 99, OpCode.setData, new SetDataTxn("/a", data, 1));

@@ -2,6 +2,7 @@ package io.quorate.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,12 +49,12 @@ final class SubtreeTransferTest {
         adminPort = freePort();
         Path file = Files.writeString(directory.resolve("zoo.cfg"), """
                 dataDir=%s
-                clientPort=%d
+                clientPort=0
                 clientPortAddress=127.0.0.1
                 admin.serverPort=%d
                 console.changes=true
                 forceSync=no
-                """.formatted(directory, freePort(), adminPort));
+                """.formatted(directory, adminPort));
         server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), _ -> {});
         client = Client.open(ClientSettings.of(ConnectString.parse("127.0.0.1:" + server.clientPort())), _ -> {});
         assertThat(client.awaitConnected(60_000).isConnected()).isTrue();
@@ -197,8 +199,19 @@ final class SubtreeTransferTest {
         }
     }
 
+    @Test
+    void pathsCountTowardsTheBudget() throws Exception {
+        String top = "/" + "n".repeat(1000);
+        create(top, new byte[0], Acl.OPEN);
+        Subtree subtree = new Subtree(client, top);
+        subtree.budget().add(SubtreeBudget.MAX_BYTES - 1000);
+
+        assertThatThrownBy(subtree::copies).hasMessageEndingWith("Use quorate shell.");
+    }
+
     /// The znodes have no data, and the server stores the name of their parent once.
     @Test
+    @Tag("long")
     void pathsCountTowardsTheLimitOfExportAndCopy() throws Exception {
         String parent = "/wide/" + MEGABYTE;
         create("/wide", new byte[0], Acl.OPEN);

@@ -40,6 +40,7 @@ final class ScenarioCommands {
             case "ensemble" -> createEnsemble(arguments);
             case "start" -> forEachId(arguments, this::start);
             case "crash" -> forEachId(arguments, this::crash);
+            case "wipe" -> forEachId(arguments, id -> ensemble.server(id).disk.wipe());
             case "isolate" -> forEachId(arguments, ensemble::isolate);
             case "freeze" -> forEachId(arguments, id -> ensemble.server(id).freeze());
             case "thaw" -> forEachId(arguments, id -> ensemble.server(id).thaw());
@@ -54,6 +55,7 @@ final class ScenarioCommands {
             case "client" -> runClient(arguments.get(0), arguments.get(1), arguments.subList(2, arguments.size()));
             case "status" -> ensemble.servers.values().forEach(transcript::printStatus);
             case "log" -> forEachId(arguments, id -> transcript.printLog(ensemble.server(id)));
+            case "focus" -> transcript.focusOn(new ServerId(Long.parseLong(arguments.getFirst())));
             case "show" -> arguments.forEach(transcript::show);
             case "hide" -> arguments.forEach(transcript::hide);
             default -> throw new IllegalArgumentException("unknown command: " + line);
@@ -70,11 +72,13 @@ final class ScenarioCommands {
         EnsembleConfig config = TestConfigs.participants(Integer.parseInt(arguments.getFirst()));
         boolean reconfigEnabled = false;
         FailoverSettings failover = FailoverSettings.OFF;
+        GuardSettings guards = GuardSettings.OFF;
         for (String option : arguments.subList(1, arguments.size())) {
             switch (option) {
                 case "with-observer" ->
                     config = TestConfigs.with(config, config.members().size() + 1, Member.Role.OBSERVER);
                 case "with-reconfig" -> reconfigEnabled = true;
+                case "with-healing" -> guards = new GuardSettings(true, 0);
                 case "with-failover" -> failover = new FailoverSettings(5000, LEADER_TIMEOUT_MILLIS);
                 default -> throw new IllegalArgumentException("unknown option: " + option);
             }
@@ -82,6 +86,7 @@ final class ScenarioCommands {
         clients.clear();
         ensemble = new TestEnsemble(config, new Random(1));
         ensemble.failover = failover;
+        ensemble.guards = guards;
         ensemble.onEvent = transcript::onEvent;
         ensemble.onEffect = transcript::onEffect;
         if (reconfigEnabled) {
@@ -93,6 +98,7 @@ final class ScenarioCommands {
 
     /// A server that is not a member yet starts with a configuration that lists the members and itself.
     private void start(long id) {
+        transcript.onStart(new ServerId(id));
         boolean isMember = ensemble.config.member(new ServerId(id)) != null;
         ensemble.start(id, isMember ? ensemble.config : TestConfigs.with(ensemble.config, id, Member.Role.PARTICIPANT));
     }

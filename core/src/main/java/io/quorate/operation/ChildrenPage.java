@@ -2,12 +2,9 @@ package io.quorate.operation;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
 import io.quorate.tree.Znode;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One page of a list of children that is too long for one reply. To page through `/p`, a client lists
@@ -53,21 +50,14 @@ record ChildrenPage(String parent, @Nullable String after) {
 
     OperationResult read(Request.Watchable request, Caller caller, ReadContext context) {
         Znode znode = context.find(parent);
-        if (znode == null) {
-            return OperationResult.failed(ErrorCode.NO_NODE);
-        }
-        if (!context.allows(znode, Acl.READ, caller)) {
-            return OperationResult.failed(ErrorCode.NO_AUTH);
+        if (znode == null || !context.allows(znode, Acl.READ, caller)) {
+            return OperationResult.unreadable(parent, znode);
         }
         if (request.watch()) {
             // Watches are not supported: the event would have a different path than the one that the client
             // watched.
             return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<String> names = znode.childNamesAfter(after, context.pageBytes());
-        return OperationResult.of(
-                request.op() == OpCode.GET_CHILDREN2
-                        ? new Response.NamesAndStat(names, znode.stat())
-                        : new Response.Names(names));
+        return GetChildren.reply(request, znode.childNamesAfter(after, context.pageBytes()), znode);
     }
 }

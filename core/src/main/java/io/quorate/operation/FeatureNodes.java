@@ -80,15 +80,11 @@ public final class FeatureNodes {
     private static @Nullable String path(Request write) {
         return switch (write) {
             case Request.Create create when CreateMode.isSequential(create.flags()) -> parent(create.path());
-            case Request.Create create -> create.path();
-            case Request.Delete delete -> delete.path();
-            case Request.SetData setData -> setData.path();
-            case Request.SetAcl setAcl -> setAcl.path();
+            case Request.DeleteContainer ignored -> null;
+            case Request.Write other -> other.path();
             case Request.Check check -> check.path();
             case Request.CheckNotExists check -> check.path();
             case Request.CheckStat check -> check.path();
-            case Request.TryRemove remove -> remove.path();
-            case Request.RemoveRecursive remove -> remove.path();
             default -> null;
         };
     }

@@ -32,11 +32,10 @@ final class FilteredList {
             return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode parent = context.find(path);
-        if (parent == null) {
-            return OperationResult.failed(ErrorCode.NO_NODE);
-        }
-        if (!context.allows(parent, Acl.READ, caller) || !mayReadChildren(request, parent, caller, context)) {
-            return OperationResult.failed(ErrorCode.NO_AUTH);
+        if (parent == null
+                || !context.allows(parent, Acl.READ, caller)
+                || !mayReadChildren(request, parent, caller, context)) {
+            return OperationResult.unreadable(path, parent);
         }
         Response response = response(request, parent, context.limits());
         if (response == null) {

@@ -2,7 +2,6 @@ package io.quorate.operation;
 
 import io.quorate.auth.DigestScheme;
 import io.quorate.model.Acl;
-import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.tree.Znode;
@@ -14,15 +13,9 @@ final class GetAcl {
 
     static OperationResult read(Request.PathOnly request, Caller caller, ReadContext context) {
         String path = request.path();
-        if (path == null) {
-            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
-        }
-        Znode znode = context.find(path);
-        if (znode == null) {
-            return OperationResult.failed(ErrorCode.NO_NODE);
-        }
-        if (!context.allows(znode, Acl.READ | Acl.ADMIN, caller)) {
-            return OperationResult.failed(ErrorCode.NO_AUTH);
+        Znode znode = path == null ? null : context.find(path);
+        if (path == null || znode == null || !context.allows(znode, Acl.READ | Acl.ADMIN, caller)) {
+            return OperationResult.unreadable(path, znode);
         }
         List<Acl> acl =
                 context.allows(znode, Acl.ADMIN, caller) ? znode.acl() : DigestScheme.withoutHashes(znode.acl());

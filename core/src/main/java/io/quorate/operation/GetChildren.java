@@ -29,7 +29,10 @@ final class GetChildren {
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.CHILD);
         }
-        List<String> names = znode.childNameList();
+        return reply(request, znode.childNameList(), znode);
+    }
+
+    static OperationResult reply(Request.Watchable request, List<String> names, Znode znode) {
         return OperationResult.of(
                 request.op() == OpCode.GET_CHILDREN2
                         ? new Response.NamesAndStat(names, znode.stat())

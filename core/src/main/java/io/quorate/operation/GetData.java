@@ -1,7 +1,6 @@
 package io.quorate.operation;
 
 import io.quorate.model.Acl;
-import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.tree.Znode;
@@ -13,15 +12,9 @@ final class GetData {
 
     static OperationResult read(Request.Watchable request, Caller caller, ReadContext context) {
         String path = request.path();
-        if (path == null) {
-            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
-        }
-        Znode znode = context.find(path);
-        if (znode == null) {
-            return OperationResult.failed(ErrorCode.NO_NODE);
-        }
-        if (!context.allows(znode, Acl.READ, caller)) {
-            return OperationResult.failed(ErrorCode.NO_AUTH);
+        Znode znode = path == null ? null : context.find(path);
+        if (path == null || znode == null || !context.allows(znode, Acl.READ, caller)) {
+            return OperationResult.unreadable(path, znode);
         }
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.DATA);

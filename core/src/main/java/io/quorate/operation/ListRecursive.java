@@ -21,15 +21,9 @@ final class ListRecursive {
 
     static OperationResult read(Request.ListRecursive request, Caller caller, ReadContext context) {
         String path = request.path();
-        if (path == null) {
-            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
-        }
-        Znode top = context.find(path);
-        if (top == null) {
-            return OperationResult.failed(ErrorCode.NO_NODE);
-        }
-        if (!context.allows(top, Acl.READ, caller)) {
-            return OperationResult.failed(ErrorCode.NO_AUTH);
+        Znode top = path == null ? null : context.find(path);
+        if (path == null || top == null || !context.allows(top, Acl.READ, caller)) {
+            return OperationResult.unreadable(path, top);
         }
         List<String> paths = list(new Entry(path.isEmpty() ? ZnodePath.ROOT : path, top), request, caller, context);
         return paths == null

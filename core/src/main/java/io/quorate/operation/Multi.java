@@ -99,8 +99,8 @@ final class Multi {
         }
         return switch (operation) {
             case Request.Check check -> Check.prepare(check, caller, context);
-            case Request.CheckNotExists check -> CheckNotExists.prepare(check, caller, context);
-            case Request.CheckStat check -> CheckStat.prepare(check, caller, context);
+            case Request.CheckNotExists check -> Conditions.prepare(check, caller, context);
+            case Request.CheckStat check -> Conditions.prepare(check, caller, context);
             case Request.TryRemove remove -> TryRemove.prepare(remove, caller, context);
             case Request.Create create
             when create.op() == OpCode.CREATE_IF_NOT_EXISTS -> CreateIfNotExists.prepare(create, caller, context);

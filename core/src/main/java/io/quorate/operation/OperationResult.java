@@ -3,7 +3,9 @@ package io.quorate.operation;
 import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.tree.Znode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The result of an operation, to be sent to the client.
 ///
@@ -21,5 +23,11 @@ public record OperationResult(ErrorCode error, Response response, List<ServerMes
 
     static OperationResult failed(ErrorCode error) {
         return new OperationResult(error, new Response.Empty(), List.of());
+    }
+
+    /// The failure of a read that has no path, has found no znode, or else lacks the permission.
+    static OperationResult unreadable(@Nullable String path, @Nullable Znode znode) {
+        return failed(
+                path == null ? ErrorCode.MARSHALLING_ERROR : znode == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
     }
 }

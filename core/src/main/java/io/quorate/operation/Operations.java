@@ -80,8 +80,8 @@ public final class Operations {
             case Request.WatchSelection selection -> readSelection(selection, caller, context);
             case Request.FilteredList list -> FilteredList.read(list, caller, context);
             case Request.ListRecursive list -> ListRecursive.read(list, caller, context);
-            case Request.CheckNotExists check -> CheckNotExists.read(check, caller, context);
-            case Request.CheckStat check -> CheckStat.read(check, caller, context);
+            case Request.CheckNotExists check -> Conditions.read(check, caller, context);
+            case Request.CheckStat check -> Conditions.read(check, caller, context);
             case Request.Multi multi when multi.op() == OpCode.MULTI_READ -> MultiRead.read(multi, caller, context);
             case Request.Bare(OpCode op) when op == OpCode.WHO_AM_I -> WhoAmI.read(caller, context);
             case Request.Bare(OpCode op) when op == OpCode.PING -> OperationResult.empty();
@@ -117,8 +117,7 @@ public final class Operations {
     private static OperationResult readSelection(Request.WatchSelection request, Caller caller, ReadContext context) {
         return switch (request.op()) {
             case ADD_WATCH -> AddWatch.read(request, caller, context);
-            case CHECK_WATCHES -> CheckWatches.read(request, caller, context);
-            case REMOVE_WATCHES -> RemoveWatches.read(request, caller, context);
+            case CHECK_WATCHES, REMOVE_WATCHES -> CheckWatches.read(request, caller, context);
             default -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
         };
     }

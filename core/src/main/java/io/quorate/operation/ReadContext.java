@@ -26,16 +26,6 @@ public record ReadContext(
         FeatureNodes features,
         int maxTxnBytes,
         ReadSettings limits) {
-    /// Creates a context without size limits for reads.
-    public ReadContext(
-            Tree tree,
-            Watches watches,
-            RecentChanges recent,
-            AuthSettings settings,
-            FeatureNodes features,
-            int maxTxnBytes) {
-        this(tree, watches, recent, settings, features, maxTxnBytes, ReadSettings.DEFAULT);
-    }
 
     /// Creates a context with default sizes, no change history and no virtual znodes.
     public ReadContext(Tree tree, Watches watches, AuthSettings settings) {
@@ -45,7 +35,8 @@ public record ReadContext(
                 new RecentChanges(0, tree.zxid()),
                 settings,
                 FeatureNodes.NONE,
-                WriteContext.DEFAULT_MAX_TXN_BYTES);
+                WriteContext.DEFAULT_MAX_TXN_BYTES,
+                ReadSettings.DEFAULT);
     }
 
     int pageBytes() {

@@ -25,28 +25,6 @@ public record WriteContext(
     /// The limit with the default `jute.maxbuffer`: twice 1,048,575.
     public static final int DEFAULT_MAX_TXN_BYTES = 2_097_150;
 
-    /// Creates a context with default write settings that discards warnings.
-    public WriteContext(Tree tree, long timeMillis, AuthSettings settings) {
-        this(tree, timeMillis, settings, WriteSettings.DEFAULT, WriteWarnings.none());
-    }
-
-    /// Creates a context with the default maximum txn size.
-    public WriteContext(
-            Tree tree, long timeMillis, AuthSettings settings, WriteSettings writes, WriteWarnings warnings) {
-        this(tree, timeMillis, settings, DEFAULT_MAX_TXN_BYTES, writes, warnings);
-    }
-
-    /// Creates a context for an ensemble of only Quorate servers.
-    public WriteContext(
-            Tree tree,
-            long timeMillis,
-            AuthSettings settings,
-            int maxTxnBytes,
-            WriteSettings writes,
-            WriteWarnings warnings) {
-        this(tree, timeMillis, settings, maxTxnBytes, false, writes, warnings);
-    }
-
     /// Creates a context for a single write, or for the first operation of a multi.
     public WriteContext(
             Tree tree,

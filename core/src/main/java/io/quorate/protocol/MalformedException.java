@@ -8,8 +8,4 @@ public final class MalformedException extends RuntimeException {
     public MalformedException(String message) {
         super(message);
     }
-
-    public MalformedException(String message, Throwable cause) {
-        super(message, cause);
-    }
 }

@@ -17,11 +17,6 @@ public final class TouchTable {
         }
     }
 
-    /// Removes a closed session.
-    public void remove(SessionId session) {
-        touched.remove(session);
-    }
-
     /// Removes and returns all entries, in the order of each session's first touch. The caller owns the map.
     public Map<SessionId, Integer> drain() {
         Map<SessionId, Integer> drained = touched;

@@ -27,14 +27,7 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         super(root, height, size);
     }
 
-    /// Builds the set from `znodes`, which must be in strictly ascending order of name.
-    static Children ofSorted(List<Znode> znodes) {
-        List<Object> packed = new ArrayList<>(znodes.size());
-        znodes.forEach(znode -> packed.add(znode.packed()));
-        return ofSortedPacked(packed);
-    }
-
-    /// Like {@link #ofSorted}, for znodes that are already {@linkplain Znode#packed packed}.
+    /// Builds the set from {@linkplain Znode#packed packed} znodes in strictly ascending order of name.
     static Children ofSortedPacked(List<Object> packed) {
         return EMPTY.bulkLoad(packed);
     }

@@ -23,17 +23,6 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         return (OrderedMap<K, V>) (OrderedMap<?, ?>) EMPTY;
     }
 
-    /// Builds a map from `entries`, which must be in strictly ascending order. Cheaper than adding one by one.
-    public static <K extends Comparable<? super K>, V> OrderedMap<K, V> ofSorted(
-            List<? extends Map.Entry<K, V>> entries) {
-        List<Object> pairs = new ArrayList<>(2 * entries.size());
-        for (Map.Entry<K, V> entry : entries) {
-            pairs.add(entry.getKey());
-            pairs.add(entry.getValue());
-        }
-        return OrderedMap.<K, V>empty().bulkLoad(pairs);
-    }
-
     @Override
     int leafStride() {
         return 2;

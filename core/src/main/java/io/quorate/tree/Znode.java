@@ -8,7 +8,6 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.snapshot.EncodedZnode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -254,24 +253,6 @@ public final class Znode {
     /// The last component of the path; empty for the root.
     public String nameString() {
         return name().toString();
-    }
-
-    /// The names of the children in ascending order.
-    public Iterable<String> childNames() {
-        return () -> {
-            Iterator<Znode> each = children.iterator();
-            return new Iterator<>() {
-                @Override
-                public boolean hasNext() {
-                    return each.hasNext();
-                }
-
-                @Override
-                public String next() {
-                    return each.next().name().toString();
-                }
-            };
-        };
     }
 
     /// The names of the children in ascending order, as a list.

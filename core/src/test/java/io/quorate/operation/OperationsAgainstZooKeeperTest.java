@@ -1,11 +1,11 @@
 package io.quorate.operation;
 
+import static io.quorate.operation.WriteContext.DEFAULT_MAX_TXN_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.Authentication;
 import io.quorate.model.Acl;
-import io.quorate.model.EventType;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
@@ -152,22 +152,18 @@ class OperationsAgainstZooKeeperTest {
     private OperationResult apply(Caller caller, Request request, List<Notification> notifications) {
         Zxid zxid = tree.zxid().next();
         Txn txn = Operations.prepare(
-                request, caller, new WriteContext(tree, 0, AuthSettings.DEFAULT, writes, WriteWarnings.none()));
+                request,
+                caller,
+                new WriteContext(
+                        tree, 0, AuthSettings.DEFAULT, DEFAULT_MAX_TXN_BYTES, false, writes, WriteWarnings.none()));
         Applied applied = tree.apply(new TxnHeader(caller.session(), 0, zxid, 0), txn);
         tree = applied.tree();
         for (Change change : applied.changes()) {
-            Watches.Delivery delivery = (_, type, path) -> {
-                List<Acl> acl = type == EventType.CHILDREN_CHANGED ? change.parentAcl() : change.acl();
+            WatchTrigger.fire(change, watches, (_, type, path, acl) -> {
                 if (AuthSettings.DEFAULT.allows(acl, Acl.READ, identities)) {
                     notifications.add(new Notification(type, path, zxid));
                 }
-            };
-            switch (change.type()) {
-                case CREATED -> watches.fireCreated(change.path(), delivery);
-                case DELETED -> watches.fireDeleted(change.path(), delivery);
-                case DATA_CHANGED -> watches.fireDataChanged(change.path(), delivery);
-                case CHILDREN_CHANGED -> throw new AssertionError("no txn changes children alone");
-            }
+            });
         }
         return Operations.reply(request, applied.result());
     }

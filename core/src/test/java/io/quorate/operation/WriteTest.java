@@ -11,7 +11,6 @@ import static io.quorate.operation.InMemoryServer.grant;
 import static io.quorate.operation.InMemoryServer.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.auth.AuthSettings;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
@@ -262,13 +261,10 @@ class WriteTest {
 
     @Test
     void theTxnSizeLimitIsConfigurable() {
-        WriteContext strict = new WriteContext(
-                service.tree, 0, AuthSettings.DEFAULT, 2_000, WriteSettings.DEFAULT, WriteWarnings.none());
-        Caller caller = new Caller(new SessionId(1), 0, "127.0.0.1", List.of());
 
-        assertThat(Operations.prepare(new Request.SetData("/zookeeper", new byte[1_800], -1), caller, strict))
+        assertThat(service.prepareWithin(2_000, new Request.SetData("/zookeeper", new byte[1_800], -1)))
                 .isInstanceOf(Txn.SetData.class);
-        assertThat(Operations.prepare(new Request.SetData("/zookeeper", new byte[2_000], -1), caller, strict))
+        assertThat(service.prepareWithin(2_000, new Request.SetData("/zookeeper", new byte[2_000], -1)))
                 .isEqualTo(new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
     }
 

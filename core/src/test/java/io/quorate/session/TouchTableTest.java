@@ -21,12 +21,4 @@ class TouchTableTest {
         assertThat(touches.drain()).containsExactly(entry(B, 6000), entry(A, 4000));
         assertThat(touches.drain()).isEmpty();
     }
-
-    @Test
-    void aClosedSessionIsNotReported() {
-        touches.touch(A, 4000);
-        touches.remove(A);
-
-        assertThat(touches.drain()).isEmpty();
-    }
 }

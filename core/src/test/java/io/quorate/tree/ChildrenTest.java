@@ -145,7 +145,8 @@ class ChildrenTest {
             Znode znode = znode("n" + Integer.reverse(i), i);
             expected.put(znode.name().toString(), znode);
         }
-        children = Children.ofSorted(List.copyOf(expected.values()));
+        children = Children.ofSortedPacked(
+                expected.values().stream().map(Znode::packed).toList());
         checkAll();
         put(znode("m", 1));
         put(znode("o", 1));

@@ -1,5 +1,6 @@
 package io.quorate.tree;
 
+import static io.quorate.operation.WriteContext.DEFAULT_MAX_TXN_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -11,6 +12,8 @@ import io.quorate.model.Stat;
 import io.quorate.operation.Caller;
 import io.quorate.operation.Operations;
 import io.quorate.operation.WriteContext;
+import io.quorate.operation.WriteSettings;
+import io.quorate.operation.WriteWarnings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
@@ -38,7 +41,17 @@ class ExtensionTxnsTest {
         int removed = 0;
         for (int i = 0; i < 400; i++) {
             Request request = random.nextInt(3) == 0 ? multi(random) : operation(random);
-            Txn txn = Operations.prepare(request, CALLER, new WriteContext(ours, i, AuthSettings.DEFAULT));
+            Txn txn = Operations.prepare(
+                    request,
+                    CALLER,
+                    new WriteContext(
+                            ours,
+                            i,
+                            AuthSettings.DEFAULT,
+                            DEFAULT_MAX_TXN_BYTES,
+                            false,
+                            WriteSettings.DEFAULT,
+                            WriteWarnings.none()));
             TxnHeader header = new TxnHeader(SESSION, i, ours.zxid().next(), i);
             ProcessTxnResult theirs = apache.apply(new History.Step(header, txn));
             Applied applied = ours.apply(header, txn);

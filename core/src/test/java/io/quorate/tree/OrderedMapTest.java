@@ -140,12 +140,12 @@ class OrderedMapTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 31, 32, 33, 64, 900, 1100, 40_000})
     void loadsSortedEntriesInBulk(int count) {
-        List<Map.Entry<Integer, String>> entries = new ArrayList<>();
+        List<Object> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            entries.add(Map.entry(2 * i, "v" + i));
+            entries.addAll(List.of(2 * i, "v" + i));
             expected.put(2 * i, "v" + i);
         }
-        map = OrderedMap.ofSorted(entries);
+        map = map.bulkLoad(entries);
         checkAll();
         change(new Random(count), step -> step, 0.5);
     }

@@ -83,7 +83,7 @@ class ReplayTest {
                 return;
             }
             builder.znode(new ZnodeImage(path, znode.data(), znode.storedAcl(), znode.storedStat()));
-            for (String name : znode.childNames()) {
+            for (String name : znode.childNameList()) {
                 visit(path + "/" + name);
             }
         }

@@ -126,7 +126,7 @@ class ZnodeTest {
         assertThat(again.storedAcl()).isEqualTo(Acl.OPEN);
         assertThat(again.childCount()).isZero();
 
-        Znode parent = plain.withChildren(Children.ofSorted(List.of(plain)));
+        Znode parent = plain.withChildren(Children.EMPTY.with(plain));
         Znode large = packed("/a", new byte[2000], StoredStat.ZERO);
         Znode guarded = Znode.at("/a", new ZnodeContent(null, Acl.READ_ONLY, StoredStat.ZERO));
         Znode system = Znode.at("/a", new ZnodeContent(null, null, StoredStat.ZERO));
@@ -176,11 +176,10 @@ class ZnodeTest {
     @Test
     void childrenAreFoundByName() {
         Znode parent = packed("/p", new byte[0], StoredStat.ZERO)
-                .withChildren(Children.ofSorted(List.of(packed("/p/a", new byte[0], StoredStat.ZERO))));
+                .withChildren(Children.EMPTY.with(packed("/p/a", new byte[0], StoredStat.ZERO)));
         assertThat(parent.child("a")).isNotNull();
         assertThat(parent.child("b")).isNull();
         assertThat(Objects.requireNonNull(parent.child("a")).name()).isEqualTo(ZnodeName.of("a"));
-        assertThat(parent.childNames()).containsExactly("a");
         assertThat(parent.childNameList()).containsExactly("a");
         assertThat(parent.childCount()).isEqualTo(1);
     }

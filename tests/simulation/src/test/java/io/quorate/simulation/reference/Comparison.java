@@ -1,5 +1,6 @@
 package io.quorate.simulation.reference;
 
+import static io.quorate.operation.WriteContext.DEFAULT_MAX_TXN_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -11,6 +12,7 @@ import io.quorate.operation.FeatureNodes;
 import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
+import io.quorate.operation.ReadSettings;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteSettings;
 import io.quorate.operation.WriteWarnings;
@@ -91,7 +93,10 @@ final class Comparison {
     private void write(Request request, Requester requester) {
         Caller caller = new Caller(requester.session(), 1, "", requester.identities());
         Txn txn = Operations.prepare(
-                request, caller, new WriteContext(tree, timeMillis, SETTINGS, WRITES, WriteWarnings.none()));
+                request,
+                caller,
+                new WriteContext(
+                        tree, timeMillis, SETTINGS, DEFAULT_MAX_TXN_BYTES, false, WRITES, WriteWarnings.none()));
         TxnHeader header = new TxnHeader(requester.session(), 1, next, timeMillis);
 
         ExpectedWrite verdict = reference.expectedWrite(request, requester, reference.last());
@@ -164,7 +169,13 @@ final class Comparison {
                 request,
                 caller,
                 new ReadContext(
-                        at, watches, NO_HISTORY, SETTINGS, FeatureNodes.ALL, WriteContext.DEFAULT_MAX_TXN_BYTES));
+                        at,
+                        watches,
+                        NO_HISTORY,
+                        SETTINGS,
+                        FeatureNodes.ALL,
+                        DEFAULT_MAX_TXN_BYTES,
+                        ReadSettings.DEFAULT));
         io.quorate.simulation.reference.ExpectedReply due = reference.read(request, requester, at.zxid());
         assertThat(due.matches(answer.error(), answer.response()))
                 .as(() -> DebugText.of(List.of(request, requester, answer.response(), due)))
@@ -231,8 +242,6 @@ final class Comparison {
         assertThat(entry.clientStat()).as(path).isEqualTo(znode.stat());
         assertThat(entry.acl()).as(path).isEqualTo(znode.acl());
         assertThat(entry.data()).as(path).isEqualTo(znode.data());
-        List<String> children = new ArrayList<>();
-        znode.childNames().forEach(children::add);
-        assertThat(entry.children()).as(path).containsExactlyInAnyOrderElementsOf(children);
+        assertThat(entry.children()).as(path).containsExactlyInAnyOrderElementsOf(znode.childNameList());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.simulation.reference;
 
+import static io.quorate.operation.WriteContext.DEFAULT_MAX_TXN_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -10,7 +11,7 @@ import io.quorate.operation.FeatureNodes;
 import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
-import io.quorate.operation.WriteContext;
+import io.quorate.operation.ReadSettings;
 import io.quorate.protocol.client.Request;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
@@ -114,7 +115,8 @@ final class WatchComparison {
                         recent,
                         AuthSettings.DEFAULT,
                         FeatureNodes.NONE,
-                        WriteContext.DEFAULT_MAX_TXN_BYTES));
+                        DEFAULT_MAX_TXN_BYTES,
+                        ReadSettings.DEFAULT));
         WatchMatches due = WatchRegistration.catchUp(request, reference.at(tree.zxid()));
         assertThat(answer.missedEvents())
                 .extracting(said -> said.type() + " " + said.path() + " " + said.zxid())

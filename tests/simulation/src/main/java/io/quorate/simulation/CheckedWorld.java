@@ -26,7 +26,7 @@ import io.quorate.simulation.history.Recorder;
 import io.quorate.simulation.history.SessionFilter;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.CompositeListener;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.FaultInjector;
@@ -294,8 +294,7 @@ public final class CheckedWorld {
                 + transfersMillis
                 + (long) RECOVERY_INIT_LIMITS * setting.initLimitTicks() * setting.tickMillis();
         if (!convergesWithin(timeoutMillis, clients)) {
-            throw new InvariantViolation(
-                    "I-LIVENESS",
+            throw Guarantee.I_LIVENESS.violation(
                     "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s, %s",
                     timeoutMillis,
                     world.machines().stream().map(CheckedWorld::describe).toList(),

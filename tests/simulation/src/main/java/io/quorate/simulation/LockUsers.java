@@ -10,7 +10,7 @@ import io.quorate.replica.Status;
 import io.quorate.simulation.client.LockClient;
 import io.quorate.simulation.plan.BadDays;
 import io.quorate.simulation.plan.Plan;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Machine;
 import io.quorate.simulation.world.World;
@@ -98,11 +98,8 @@ final class LockUsers implements LockClient.Observer {
             deadSessions.remove(session);
             Long untilMillis = trustedUntilMillis.remove(session);
             if (untilMillis != null && nowMillis() < untilMillis) {
-                throw new InvariantViolation(
-                        "I-ONE-OWNER",
-                        "session %s expires %s ms before its client times out",
-                        session,
-                        untilMillis - nowMillis());
+                throw Guarantee.I_ONE_OWNER.violation(
+                        "session %s expires %s ms before its client times out", session, untilMillis - nowMillis());
             }
         }
     }
@@ -112,7 +109,7 @@ final class LockUsers implements LockClient.Observer {
         world.counters().count("lock acquired");
         for (LockClient other : clients) {
             if (other != client && other.ownsLock() && isBadDay) {
-                throw new InvariantViolation("I-ONE-OWNER", "%s and %s both own the lock", client, other);
+                throw Guarantee.I_ONE_OWNER.violation("%s and %s both own the lock", client, other);
             }
         }
     }
@@ -122,7 +119,7 @@ final class LockUsers implements LockClient.Observer {
     public void onDisconnected(LockClient client) {
         boolean hasLed = nowMillis() - ledAtMillis.getOrDefault(client.server(), 0L) < 1000;
         if (isMild && !(hasLed && client.isImpatient())) {
-            throw new InvariantViolation("I-UNDISTURBED", "short faults have disconnected %s", client);
+            throw Guarantee.I_UNDISTURBED.violation("short faults have disconnected %s", client);
         }
     }
 
@@ -157,8 +154,8 @@ final class LockUsers implements LockClient.Observer {
         if (hasLeader) {
             deadSessions.replaceAll((session, millis) -> {
                 if (millis < 0) {
-                    throw new InvariantViolation(
-                            "I-BOUNDED-EXPIRY", "session %s has outlived its client for too long", session);
+                    throw Guarantee.I_BOUNDED_EXPIRY.violation(
+                            "session %s has outlived its client for too long", session);
                 }
                 return millis - SAMPLE_MILLIS;
             });
@@ -168,7 +165,7 @@ final class LockUsers implements LockClient.Observer {
 
     private void checkRole(Machine machine, Status status) {
         if (isMild && status.epoch() > MAX_MILD_EPOCHS) {
-            throw new InvariantViolation("I-UNDISTURBED", "short faults have caused epoch %s", status.epoch());
+            throw Guarantee.I_UNDISTURBED.violation("short faults have caused epoch %s", status.epoch());
         }
         if (status.state() == ServerState.LEADING) {
             ledAtMillis.put(machine.id(), nowMillis());
@@ -179,7 +176,7 @@ final class LockUsers implements LockClient.Observer {
         if (!waits) {
             discoveryMillis.remove(machine);
         } else if (discoveryMillis.merge(machine, SAMPLE_MILLIS, Long::sum) > MAX_DISCOVERY_MILLIS) {
-            throw new InvariantViolation("I-LIVENESS", "server %s keeps leading without followers", machine.id());
+            throw Guarantee.I_LIVENESS.violation("server %s keeps leading without followers", machine.id());
         }
     }
 }

@@ -1,16 +1,17 @@
 package io.quorate.simulation;
 
-import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormGenerator;
 import io.quorate.simulation.plan.StormOptions;
 import io.quorate.simulation.recipe.RecipesCommand;
-import java.io.IOException;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Runs;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -33,7 +34,6 @@ import picocli.CommandLine.Spec;
         })
 public final class SimulateMain implements Callable<Integer> {
     private static final int SHRINKING_RUNS = 600;
-    private static final double NANOS_PER_MINUTE = 60e9;
 
     @Option(names = "--seeds", paramLabel = "N", description = "Number of storms. Default: ${DEFAULT-VALUE}.")
     private long seeds = 100;
@@ -107,7 +107,7 @@ public final class SimulateMain implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    private final RunStatistics statistics = new RunStatistics();
+    private final Runs<RunResult> statistics = new Runs<>();
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new SimulateMain()).execute(arguments));
@@ -116,7 +116,7 @@ public final class SimulateMain implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (planFile != null) {
-            return show(Simulation.run(read(planFile), trace));
+            return show(Simulation.run(PlanText.read(Files.readString(planFile)), trace));
         }
         boolean many =
                 spec.commandLine().getParseResult().hasMatchedOption("--seeds") || minutes != null || txns != null;
@@ -125,16 +125,13 @@ public final class SimulateMain implements Callable<Integer> {
         }
         runStorms();
         print(statistics.table());
-        print(statistics.summary());
-        if (statistics.failures().isEmpty()) {
+        print(statistics.stormSummary());
+        RunResult failed = statistics.failed();
+        if (failed == null) {
             print("All invariants held.");
             return 0;
         }
-        return show(statistics.failures().getFirst());
-    }
-
-    private static Plan read(Path file) throws IOException {
-        return PlanText.read(Files.readString(file));
+        return show(failed);
     }
 
     private List<Integer> sizes() {
@@ -163,10 +160,15 @@ public final class SimulateMain implements Callable<Integer> {
 
     private void runStorms() throws InterruptedException {
         long first = firstSeed == null ? 1 : firstSeed;
-        StormRunner runStorms = minutes != null
-                ? StormRunner.during(first, (long) (minutes * NANOS_PER_MINUTE), sizes())
-                : txns != null ? StormRunner.until(txns, first, sizes()) : StormRunner.of(first, seeds, sizes());
-        runStorms.with(options()).run(threads, statistics, () -> print(statistics.summary()));
+        LongPredicate isWanted = seed -> minutes != null
+                ? statistics.seconds() < 60 * minutes
+                : txns != null ? statistics.count(Counters.COMMITTED_TXNS) < txns : seed - first < seeds;
+        statistics.run(
+                Simulation.storms(sizes(), options()),
+                first,
+                isWanted,
+                threads,
+                () -> print(statistics.stormSummary()));
     }
 
     private int show(RunResult outcome) {
@@ -176,7 +178,7 @@ public final class SimulateMain implements Callable<Integer> {
                 print(outcome.trace());
             }
             print(statistics.table());
-            print(statistics.summary());
+            print(statistics.stormSummary());
             return 0;
         }
         print("Seed " + outcome.plan().seed() + " with "

@@ -8,6 +8,9 @@ import io.quorate.simulation.client.ReconfigRequests;
 import io.quorate.simulation.plan.Action;
 import io.quorate.simulation.plan.ActionType;
 import io.quorate.simulation.plan.Plan;
+import io.quorate.simulation.plan.StormGenerator;
+import io.quorate.simulation.plan.StormOptions;
+import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.world.CrashPoint;
 import io.quorate.simulation.world.Damage;
 import io.quorate.simulation.world.FaultInjector;
@@ -16,14 +19,10 @@ import io.quorate.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
 /// One run of a plan: a storm, then a quiet period in which the ensemble must recover by itself.
 public final class Simulation {
-    /// The name of the counter for checked replies.
-    static final String CHECKED_REPLIES = "replies checked";
-
-    /// The name of the counter for committed txns.
-    static final String COMMITTED_TXNS = "txns committed";
 
     /// The number of read-only clients, if read-only mode is enabled.
     private static final int READ_ONLY_CLIENTS = 2;
@@ -56,6 +55,13 @@ public final class Simulation {
         return run(plan, false);
     }
 
+    /// The storm of each seed.
+    ///
+    /// @param sizes the ensemble sizes, used in turn
+    static LongFunction<RunResult> storms(List<Integer> sizes, StormOptions options) {
+        return seed -> run(StormGenerator.of(seed, sizes.get(Math.floorMod(seed, sizes.size())), options));
+    }
+
     /// @param alwaysTrace whether to include the trace in the outcome even if the run passes
     static RunResult run(Plan plan, boolean alwaysTrace) {
         return new Simulation(plan).run(alwaysTrace);
@@ -69,8 +75,8 @@ public final class Simulation {
         } catch (RuntimeException | Error e) { // any error is a finding
             failure = e;
         }
-        world.counters().count(CHECKED_REPLIES, checked.checkedReplies());
-        world.counters().count(COMMITTED_TXNS, checked.zabChecker().committedCount());
+        world.counters().count(Counters.CHECKED_REPLIES, checked.checkedReplies());
+        world.counters().count(Counters.COMMITTED_TXNS, checked.zabChecker().committedCount());
         return new RunResult(
                 plan,
                 failure,

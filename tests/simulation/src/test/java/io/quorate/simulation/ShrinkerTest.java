@@ -8,7 +8,7 @@ import io.quorate.simulation.plan.ActionType;
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.StormGenerator;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ShrinkerTest {
     void unneededActionsAreRemoved() {
         RunResult shortest = Shrinker.shrink(plan -> outcome(plan, 17, 60), outcome(PLAN, 17, 60), 1000);
         assertThat(times(shortest.plan())).containsExactly(17L, 60L);
-        assertThat(shortest.failureKind()).isEqualTo("I-TEST");
+        assertThat(shortest.failureKind()).isEqualTo("I-DURABLE");
     }
 
     @Test
@@ -44,7 +44,7 @@ class ShrinkerTest {
     @Test
     void aDifferentFailureIsNotAccepted() {
         RunResult shortest = Shrinker.shrink(
-                plan -> times(plan).contains(50L) ? outcome(plan, 17, 60) : failed(plan, "I-OTHER"),
+                plan -> times(plan).contains(50L) ? outcome(plan, 17, 60) : failed(plan, Guarantee.I_FIFO),
                 outcome(PLAN, 17, 60),
                 1000);
         assertThat(times(shortest.plan())).containsExactly(17L, 50L, 60L);
@@ -62,11 +62,12 @@ class ShrinkerTest {
     /// Fails if there are actions at both times.
     private static RunResult outcome(Plan plan, long one, long other) {
         boolean fails = times(plan).containsAll(List.of(one, other));
-        return fails ? failed(plan, "I-TEST") : new RunResult(plan, null, "", 0, Long.MAX_VALUE, 0, new Counters());
+        return fails
+                ? failed(plan, Guarantee.I_DURABLE)
+                : new RunResult(plan, null, "", 0, Long.MAX_VALUE, 0, new Counters());
     }
 
-    private static RunResult failed(Plan plan, String invariant) {
-        return new RunResult(
-                plan, new InvariantViolation(invariant, "does not hold"), "", 0, Long.MAX_VALUE, 0, new Counters());
+    private static RunResult failed(Plan plan, Guarantee invariant) {
+        return new RunResult(plan, invariant.violation("does not hold"), "", 0, Long.MAX_VALUE, 0, new Counters());
     }
 }

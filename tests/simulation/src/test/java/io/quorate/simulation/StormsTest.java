@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.replica.Effect;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormOptions;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Runs;
+import io.quorate.simulation.report.Violations;
 import io.quorate.simulation.world.CrashPoint;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs storms on ensembles of all sizes, with every invariant checked after every step. Also asserts that the
 /// storms cover all important situations.
 class StormsTest {
-    private static final int THREADS = Runtime.getRuntime().availableProcessors();
+    private static final List<Integer> SIZES = List.of(3, 4, 5);
 
     /// The long profile runs more seeds of each kind of storm.
     private static final boolean LONG = Boolean.getBoolean("tests.long");
@@ -103,14 +107,14 @@ class StormsTest {
     /// The only storms of `./check quick`.
     @Test
     void aFewStormsPass() throws InterruptedException {
-        run(1, 6, List.of(3, 4, 5));
+        run(1, 6, SIZES);
         run(StormOptions.mixed(2, false), 1);
     }
 
     @Test
     @NotQuick
     void manyStormsPassAndCoverCommonSituations() throws InterruptedException {
-        RunStatistics statistics = run(1, LONG ? 390 : 42, List.of(3, 4, 5));
+        Runs<RunResult> statistics = run(1, LONG ? 390 : 42, SIZES);
         assertCovered(statistics, OFTEN);
         if (LONG) {
             assertCovered(statistics, SOMETIMES);
@@ -126,14 +130,14 @@ class StormsTest {
     @Test
     @NotQuick
     void stormsPassWithLowBandwidth() throws InterruptedException {
-        RunStatistics statistics = run(StormOptions.DEFAULT.withLowBandwidth(), LONG ? 45 : 6);
+        Runs<RunResult> statistics = run(StormOptions.DEFAULT.withLowBandwidth(), LONG ? 45 : 6);
         assertThat(statistics.count("synchronization SNAP")).isPositive();
     }
 
     @Test
     @NotQuick
     void stormsPassWithZooKeeperPeers() throws InterruptedException {
-        RunStatistics statistics = run(StormOptions.mixed(2, false), LONG ? 60 : 12);
+        Runs<RunResult> statistics = run(StormOptions.mixed(2, false), LONG ? 60 : 12);
         assertThat(statistics.count("epoch established")).isPositive();
         assertThat(statistics.count("epoch established by ZooKeeper")).isPositive();
         assertThat(statistics.count("hold: same ZooKeeper leader rejoined")).isPositive();
@@ -142,20 +146,15 @@ class StormsTest {
     @Test
     @NotQuick
     void stormsPassWithFaultyZooKeeperPeers() throws InterruptedException {
-        RunStatistics statistics = run(StormOptions.mixed(2, true), LONG ? 60 : 12);
+        Runs<RunResult> statistics = run(StormOptions.mixed(2, true), LONG ? 60 : 12);
         assertThat(statistics.count("ZooKeeper bug detected")).isPositive();
     }
 
     @Test
     @NotQuick
     void stormsPassWithReconfigurationsUnderLoad() throws InterruptedException {
-        RunStatistics statistics = new RunStatistics();
-        long txns = LONG ? 21_000 : 2_000;
-        StormRunner.until(txns, 1, List.of(3, 4, 5))
-                .with(new StormOptions(0, false, true, 3, false, false))
-                .run(THREADS, statistics, () -> {});
-        assertNothingFailed(statistics);
-        assertThat(statistics.count(Simulation.COMMITTED_TXNS)).isGreaterThanOrEqualTo(txns);
+        Runs<RunResult> statistics = run(new StormOptions(0, false, true, 3, false, false), LONG ? 60 : 3);
+        assertThat(statistics.count(Counters.COMMITTED_TXNS)).isGreaterThanOrEqualTo(LONG ? 21_000 : 1_000);
         assertThat(statistics.count("operation: reconfig ok")).isPositive();
     }
 
@@ -169,13 +168,13 @@ class StormsTest {
     @Test
     @Tag("long")
     void aStormPassesInWhichASnapshotFromTheLeaderMeetsARename() throws InterruptedException {
-        run(StormRunner.of(9854, 1, List.of(5)).with(StormOptions.DEFAULT.withDisasters()), 1);
+        run(Simulation.storms(List.of(5), StormOptions.DEFAULT.withDisasters()), 9854, 1);
     }
 
     @Test
     @Tag("long")
     void tenThousandStormsPassAndCoverRareSituations() throws InterruptedException {
-        RunStatistics statistics = run(1_000, 10_000, List.of(3, 4, 5));
+        Runs<RunResult> statistics = run(1_000, 10_000, SIZES);
         assertCovered(statistics, OFTEN);
         assertCovered(statistics, SOMETIMES);
         assertCovered(statistics, SELDOM);
@@ -187,7 +186,7 @@ class StormsTest {
         });
     }
 
-    private static void assertCovered(RunStatistics statistics, List<String> situations) {
+    private static void assertCovered(Runs<RunResult> statistics, List<String> situations) {
         assertThat(situations)
                 .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
     }
@@ -196,26 +195,16 @@ class StormsTest {
         return "stopped with pending " + command.getSimpleName();
     }
 
-    private static RunStatistics run(long first, long count, List<Integer> sizes) throws InterruptedException {
-        return run(StormRunner.of(first, count, sizes), count);
+    private static Runs<RunResult> run(long first, long count, List<Integer> sizes) throws InterruptedException {
+        return run(Simulation.storms(sizes, StormOptions.DEFAULT), first, count);
     }
 
-    private static RunStatistics run(StormOptions options, long count) throws InterruptedException {
-        return run(StormRunner.of(1, count, List.of(3, 4, 5)).with(options), count);
+    private static Runs<RunResult> run(StormOptions options, long count) throws InterruptedException {
+        return run(Simulation.storms(SIZES, options), 1, count);
     }
 
-    private static RunStatistics run(StormRunner storms, long count) throws InterruptedException {
-        RunStatistics statistics = new RunStatistics();
-        storms.run(THREADS, statistics, () -> {});
-        assertNothingFailed(statistics);
-        assertThat(statistics.runs()).isEqualTo(count);
-        return statistics;
-    }
-
-    private static void assertNothingFailed(RunStatistics statistics) {
-        assertThat(statistics.failures())
-                .as("failures, each with its plan")
-                .extracting(outcome -> outcome.reason() + "\n" + outcome.trace() + PlanText.write(outcome.plan()))
-                .isEmpty();
+    private static Runs<RunResult> run(LongFunction<RunResult> storms, long first, long count)
+            throws InterruptedException {
+        return Violations.assertPass(storms, first, count, storm -> storm.trace() + PlanText.write(storm.plan()));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.replica.Event;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import java.util.Collection;
 
@@ -45,26 +45,22 @@ final class AppliedChecker {
     static void checkTree(TrackedServer server, TxnHistory txnHistory, Tree tree) {
         long digest = tree.digest().treeDigest();
         if (digest != txnHistory.digest()) {
-            throw new InvariantViolation(
-                    "I-PREFIX",
+            throw Guarantee.I_PREFIX.violation(
                     "the tree of server %s at %s has digest %s, but the leader's had %s",
-                    server,
-                    txnHistory,
-                    Long.toHexString(digest),
-                    Long.toHexString(txnHistory.digest()));
+                    server, txnHistory, Long.toHexString(digest), Long.toHexString(txnHistory.digest()));
         }
     }
 
     private static void advanced(TrackedServer server, TxnHistory before, TxnHistory now) {
         if (now.epoch() < before.epoch()) {
-            throw new InvariantViolation("I-GLOBAL-PRIMARY", "server %s goes from %s back to %s", server, before, now);
+            throw Guarantee.I_GLOBAL_PRIMARY.violation("server %s goes from %s back to %s", server, before, now);
         }
         if (before.contains(now)) {
-            throw new InvariantViolation("I-TOTAL-ORDER", "server %s goes from %s back to %s", server, before, now);
+            throw Guarantee.I_TOTAL_ORDER.violation("server %s goes from %s back to %s", server, before, now);
         }
         if (!now.contains(before)) {
-            throw new InvariantViolation(
-                    "I-PREFIX", "server %s goes from %s to %s, which does not follow it", server, before, now);
+            throw Guarantee.I_PREFIX.violation(
+                    "server %s goes from %s to %s, which does not follow it", server, before, now);
         }
         if (!now.isCommitted() && !server.isBroadcasting()) {
             checkOnDisk(server, now);
@@ -73,12 +69,9 @@ final class AppliedChecker {
 
     private static void checkOnDisk(TrackedServer server, TxnHistory now) {
         if (!server.appliesAhead() && !server.disk().history().contains(now)) {
-            throw new InvariantViolation(
-                    "I-NO-APPLY-AHEAD",
+            throw Guarantee.I_NO_APPLY_AHEAD.violation(
                     "server %s has applied %s, which no quorum has, but its disk holds %s",
-                    server,
-                    now,
-                    server.disk().history());
+                    server, now, server.disk().history());
         }
     }
 
@@ -110,13 +103,9 @@ final class AppliedChecker {
         for (TrackedServer other : servers) {
             AppliedSequence others = other.sequence();
             if (other != server && others.isOpen() && !(sequence.has(others.last()) || others.has(sequence.last()))) {
-                throw new InvariantViolation(
-                        "I-AGREEMENT",
+                throw Guarantee.I_AGREEMENT.violation(
                         "server %s has applied %s and server %s has applied %s, but neither has applied both",
-                        server,
-                        sequence.last(),
-                        other,
-                        others.last());
+                        server, sequence.last(), other, others.last());
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.model.Zxid;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.Arrays;
 
 /// The zxids that a server has applied since it began to serve. Tracked independently of {@link TxnHistory}, so that
@@ -38,18 +38,14 @@ final class AppliedSequence {
     void add(TrackedServer server, Zxid zxid) {
         Zxid before = last();
         if (zxid.epoch() < before.epoch()) {
-            throw new InvariantViolation("I-GLOBAL-PRIMARY", "server %s applies %s after %s", server, zxid, before);
+            throw Guarantee.I_GLOBAL_PRIMARY.violation("server %s applies %s after %s", server, zxid, before);
         }
         if (zxid.isAtMost(before)) {
-            throw new InvariantViolation("I-TOTAL-ORDER", "server %s applies %s after %s", server, zxid, before);
+            throw Guarantee.I_TOTAL_ORDER.violation("server %s applies %s after %s", server, zxid, before);
         }
         if (!zxid.follows(before)) {
-            throw new InvariantViolation(
-                    "I-LOCAL-PRIMARY",
-                    "server %s applies %s after %s, skipping earlier proposals of its leader",
-                    server,
-                    zxid,
-                    before);
+            throw Guarantee.I_LOCAL_PRIMARY.violation(
+                    "server %s applies %s after %s, skipping earlier proposals of its leader", server, zxid, before);
         }
         if (length == zxids.length) {
             zxids = Arrays.copyOf(zxids, 2 * length);

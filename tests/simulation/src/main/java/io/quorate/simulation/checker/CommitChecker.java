@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -62,8 +62,8 @@ final class CommitChecker {
             return;
         }
         if (!txnHistory.contains(last)) {
-            throw new InvariantViolation(
-                    "I-PREFIX", "server %s commits %s, whose history lacks the committed txn %s", by, txnHistory, last);
+            throw Guarantee.I_PREFIX.violation(
+                    "server %s commits %s, whose history lacks the committed txn %s", by, txnHistory, last);
         }
         QuorumRule quorum = chain.active();
         for (ConfigChainChecker.Activation link : chain.activationsBetween(last, txnHistory)) {
@@ -86,13 +86,9 @@ final class CommitChecker {
     /// A quorum must have the history on disk.
     void checkQuorumHas(TrackedServer by, TxnHistory txnHistory, QuorumRule quorum) {
         if (!quorum.isQuorum(servers, server -> server.hasHeld(txnHistory))) {
-            throw new InvariantViolation(
-                    "I-QUORUM-COMMIT",
+            throw Guarantee.I_QUORUM_COMMIT.violation(
                     "server %s commits %s without a quorum: the disks hold %s, and the configuration is [%s]",
-                    by,
-                    txnHistory,
-                    historyChecker(),
-                    quorum.config().text());
+                    by, txnHistory, historyChecker(), quorum.config().text());
         }
     }
 
@@ -117,25 +113,17 @@ final class CommitChecker {
             while (!history.contains(missing.previous())) {
                 missing = missing.previous();
             }
-            throw new InvariantViolation(
-                    missing.isExposed() ? "I-PRIMARY-INTEGRITY" : "I-DURABLE",
-                    "server %s leads epoch %s with history %s, which lacks the committed txn %s; last committed: %s",
-                    leader,
-                    leader.epoch(),
-                    history,
-                    missing,
-                    last);
+            throw (missing.isExposed() ? Guarantee.I_PRIMARY_INTEGRITY : Guarantee.I_DURABLE)
+                    .violation(
+                            "server %s leads epoch %s with history %s, which lacks the committed txn %s; last committed: %s",
+                            leader, leader.epoch(), history, missing, last);
         }
         if (required == last) {
             commit(leader, history);
         } else if (!history.isCommitted()) {
-            throw new InvariantViolation(
-                    "I-DURABLE",
+            throw Guarantee.I_DURABLE.violation(
                     "server %s leads epoch %s with the history %s, which a later epoch lacks: %s is committed",
-                    leader,
-                    leader.epoch(),
-                    history,
-                    last);
+                    leader, leader.epoch(), history, last);
         }
     }
 
@@ -148,12 +136,9 @@ final class CommitChecker {
                         servers,
                         server ->
                                 !server.isDamaged() && !server.disk().history().contains(last))) {
-            throw new InvariantViolation(
-                    "I-DURABLE",
+            throw Guarantee.I_DURABLE.violation(
                     "%s is committed, but after a change on the disk of server %s a quorum lacks it: %s",
-                    last,
-                    changed,
-                    historyChecker());
+                    last, changed, historyChecker());
         }
     }
 
@@ -177,11 +162,8 @@ final class CommitChecker {
             case ServerMessage.Handshake(var response) -> {
                 SessionId session = response.session();
                 if (response.timeoutMillis() > 0 && !localSessions && !sessions.contains(session)) {
-                    throw new InvariantViolation(
-                            "I-ACKED",
-                            "server %s grants a client session %s, whose creation is not committed",
-                            server,
-                            session);
+                    throw Guarantee.I_ACKED.violation(
+                            "server %s grants a client session %s, whose creation is not committed", server, session);
                 }
             }
             case ServerMessage.Reply(int xid, Zxid zxid, var _, var _) ->
@@ -197,13 +179,9 @@ final class CommitChecker {
         }
         TxnHistory txnHistory = proposals.find(zxid);
         if (txnHistory == null || !txnHistory.isCommitted()) {
-            throw new InvariantViolation(
-                    "I-ACKED",
+            throw Guarantee.I_ACKED.violation(
                     "server %s sends a client zxid %s (%s), but the last committed zxid is %s",
-                    server,
-                    zxid,
-                    where,
-                    last);
+                    server, zxid, where, last);
         }
         txnHistory.markExposed();
     }

@@ -5,7 +5,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -59,21 +59,14 @@ final class ConfigChainChecker {
             return;
         }
         if (config.version() != txnHistory.zxid().value()) {
-            throw new InvariantViolation(
-                    "I-CONFIG-CHAIN",
+            throw Guarantee.I_CONFIG_CHAIN.violation(
                     "leader %s proposes a configuration of version %s as %s",
-                    leader,
-                    Long.toHexString(config.version()),
-                    txnHistory);
+                    leader, Long.toHexString(config.version()), txnHistory);
         }
         for (TxnHistory at = txnHistory.previous(); !at.isCommitted(); at = at.previous()) {
             if (configIn(at.txn()) != null) {
-                throw new InvariantViolation(
-                        "I-CONFIG-CHAIN",
-                        "leader %s proposes configuration %s while %s is not committed",
-                        leader,
-                        txnHistory,
-                        at);
+                throw Guarantee.I_CONFIG_CHAIN.violation(
+                        "leader %s proposes configuration %s while %s is not committed", leader, txnHistory, at);
             }
         }
         known.put(config.version(), config);
@@ -89,7 +82,7 @@ final class ConfigChainChecker {
         try {
             return ConfigLines.parse(new String(text, StandardCharsets.UTF_8));
         } catch (MalformedConfigException e) {
-            throw new InvariantViolation("I-CONFIG-CHAIN", "%s contains a malformed configuration: %s", logged, e);
+            throw Guarantee.I_CONFIG_CHAIN.violation("%s contains a malformed configuration: %s", logged, e);
         }
     }
 
@@ -160,19 +153,14 @@ final class ConfigChainChecker {
         if (over != null
                 && over.from().equals(leader.id())
                 && txnHistory.zxid().isAfter(over.at().zxid())) {
-            throw new InvariantViolation(
-                    "I-CONFIG-HANDOVER",
-                    "leader %s commits %s, but has handed over with %s",
-                    leader,
-                    txnHistory,
-                    over.at());
+            throw Guarantee.I_CONFIG_HANDOVER.violation(
+                    "leader %s commits %s, but has handed over with %s", leader, txnHistory, over.at());
         }
         Activation activation = activations.getLast();
         if (leader.isEstablished()
                 && txnHistory.zxid().isAfter(activation.since().zxid())
                 && !activation.voters().config().mayLead(leader.id())) {
-            throw new InvariantViolation(
-                    "I-CONFIG-LEADER",
+            throw Guarantee.I_CONFIG_LEADER.violation(
                     "server %s commits %s, but may not lead since %s: %s",
                     leader,
                     txnHistory,
@@ -194,11 +182,9 @@ final class ConfigChainChecker {
                                     server -> !server.isDamaged()
                                             && !server.disk().history().contains(activation.since()));
             if (quorumLacksIt) {
-                throw new InvariantViolation(
-                        "I-CONFIG-INTERSECT",
+                throw Guarantee.I_CONFIG_INTERSECT.violation(
                         "after a change on the disk of server %s, a quorum of the previous configuration lacks %s",
-                        changed,
-                        activation.since());
+                        changed, activation.since());
             }
         }
     }
@@ -213,8 +199,8 @@ final class ConfigChainChecker {
         Zxid zxid = new Zxid(version);
         boolean ofTxn = version > 0 && !zxid.isEpochStart();
         if (ofTxn && activations.stream().noneMatch(activation -> activation.version() == version)) {
-            throw new InvariantViolation(
-                    "I-CONFIG-CHAIN", "server %s uses configuration %s, which is not committed", server, zxid);
+            throw Guarantee.I_CONFIG_CHAIN.violation(
+                    "server %s uses configuration %s, which is not committed", server, zxid);
         }
     }
 
@@ -228,22 +214,14 @@ final class ConfigChainChecker {
         if (proposed == null) {
             proposed = activations.getFirst().voters().config().withVersion(config.version());
             if (!new Zxid(config.version()).isEpochStart()) {
-                throw new InvariantViolation(
-                        "I-CONFIG-CHAIN",
+                throw Guarantee.I_CONFIG_CHAIN.violation(
                         "server %s %s configuration %s, which was never proposed",
-                        server,
-                        how,
-                        Long.toHexString(config.version()));
+                        server, how, Long.toHexString(config.version()));
             }
         }
         if (!proposed.equals(config)) {
-            throw new InvariantViolation(
-                    "I-CONFIG-CHAIN",
-                    "server %s %s [%s], but that version is [%s]",
-                    server,
-                    how,
-                    config.text(),
-                    proposed.text());
+            throw Guarantee.I_CONFIG_CHAIN.violation(
+                    "server %s %s [%s], but that version is [%s]", server, how, config.text(), proposed.text());
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.simulation.checker;
 
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
@@ -77,8 +77,7 @@ final class ConfigFileChecker {
         if (known) {
             check(found);
             if (newestInHistory > found.lastSeen().version() && found.lastSeen().version() > 0) {
-                throw new InvariantViolation(
-                        "I-CONFIG-FILE",
+                throw Guarantee.I_CONFIG_FILE.violation(
                         "the history of server %s has configuration %s, but the newest in its files is %s",
                         server,
                         Long.toHexString(newestInHistory),
@@ -95,21 +94,16 @@ final class ConfigFileChecker {
         boolean lastSeen = found.lastSeen().equals(found.current())
                 || written.stream().anyMatch(one -> one.lastSeen().equals(found.lastSeen()));
         if (found.current().version() < durable || !current || !lastSeen) {
-            throw new InvariantViolation(
-                    "I-CONFIG-FILE",
+            throw Guarantee.I_CONFIG_FILE.violation(
                     "the files of server %s contain %s and %s, but it has written %s",
-                    server,
-                    found.current().text(),
-                    found.lastSeen().text(),
-                    written);
+                    server, found.current().text(), found.lastSeen().text(), written);
         }
     }
 
     /// The version never decreases while the server runs.
     void checkVersionIncreases(Configurations next) {
         if (next.current().version() < current().current().version()) {
-            throw new InvariantViolation(
-                    "I-CONFIG-CHAIN",
+            throw Guarantee.I_CONFIG_CHAIN.violation(
                     "server %s goes from configuration %s back to %s",
                     server,
                     Long.toHexString(current().current().version()),

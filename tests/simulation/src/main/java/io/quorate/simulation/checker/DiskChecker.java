@@ -1,6 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.replica.Event;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -145,13 +146,9 @@ final class DiskChecker {
     }
 
     private InvariantViolation unexpected(Event result) {
-        return new InvariantViolation(
-                "I-DURABLE",
+        return Guarantee.I_DURABLE.violation(
                 "the storage of server %s reports %s, but %s is durable and pending are %s",
-                server,
-                result,
-                history,
-                pendingCommands);
+                server, result, history, pendingCommands);
     }
 
     // ---- crashes

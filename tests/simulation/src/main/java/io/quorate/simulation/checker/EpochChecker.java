@@ -6,7 +6,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -33,12 +33,9 @@ final class EpochChecker {
     /// Called when LEADERINFO is sent.
     void proposed(TrackedServer leader, long epoch) {
         if (leader.disk().acceptedEpoch() != epoch) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s proposes epoch %s, but the acceptedEpoch on its disk is %s",
-                    leader,
-                    epoch,
-                    leader.disk().acceptedEpoch());
+                    leader, epoch, leader.disk().acceptedEpoch());
         }
     }
 
@@ -53,12 +50,9 @@ final class EpochChecker {
     void onNewLeader(TrackedServer leader, Zxid zxid) {
         long epoch = zxid.epoch();
         if (leader.disk().currentEpoch() != epoch) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s sends NEWLEADER for epoch %s, but the currentEpoch on its disk is %s",
-                    leader,
-                    epoch,
-                    leader.disk().currentEpoch());
+                    leader, epoch, leader.disk().currentEpoch());
         }
         begin(leader, epoch, leader.disk().pendingHistory());
     }
@@ -68,20 +62,12 @@ final class EpochChecker {
         if (start == null) {
             starts.put(epoch, new EpochStart(leader.id(), history));
         } else if (!start.leader().equals(leader.id())) {
-            throw new InvariantViolation(
-                    "I-ONE-LEADER",
-                    "server %s has a quorum for epoch %s, which server %s had before",
-                    leader,
-                    epoch,
-                    start.leader());
+            throw Guarantee.I_ONE_LEADER.violation(
+                    "server %s has a quorum for epoch %s, which server %s had before", leader, epoch, start.leader());
         } else if (!history.contains(start.history())) {
-            throw new InvariantViolation(
-                    "I-INITIAL-HISTORY",
+            throw Guarantee.I_INITIAL_HISTORY.violation(
                     "leader %s gives epoch %s the history %s, but it was %s before",
-                    leader,
-                    epoch,
-                    history,
-                    start.history());
+                    leader, epoch, history, start.history());
         }
     }
 
@@ -92,25 +78,17 @@ final class EpochChecker {
         long epoch = leader.epoch();
         ServerId former = established.putIfAbsent(epoch, leader.id());
         if (former != null) {
-            throw new InvariantViolation(
-                    "I-ONE-LEADER",
-                    "epoch %s was led by server %s, and is now led by server %s",
-                    epoch,
-                    former,
-                    leader);
+            throw Guarantee.I_ONE_LEADER.violation(
+                    "epoch %s was led by server %s, and is now led by server %s", epoch, former, leader);
         }
         if (leader.disk().acceptedEpoch() != epoch || leader.acknowledgedEpoch() >= epoch) {
-            throw new InvariantViolation(
-                    "I-EPOCH-FENCE",
+            throw Guarantee.I_EPOCH_FENCE.violation(
                     "server %s leads epoch %s, but has sent ACKEPOCH for %s and has acceptedEpoch %s",
-                    leader,
-                    epoch,
-                    leader.acknowledgedEpoch(),
-                    leader.disk().acceptedEpoch());
+                    leader, epoch, leader.acknowledgedEpoch(), leader.disk().acceptedEpoch());
         }
         if (history.epoch() >= epoch) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE", "server %s leads epoch %s with the history %s", leader, epoch, history);
+            throw Guarantee.I_EPOCH_PROMISE.violation(
+                    "server %s leads epoch %s with the history %s", leader, epoch, history);
         }
         begin(leader, epoch, history);
     }
@@ -120,12 +98,9 @@ final class EpochChecker {
     /// Called when FOLLOWERINFO is sent.
     void onLearnerInfo(TrackedServer learner, PeerMessage.LearnerInfo info) {
         if (info.acceptedEpoch() != learner.disk().acceptedEpoch()) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s reports acceptedEpoch %s, but its disk has %s",
-                    learner,
-                    info.acceptedEpoch(),
-                    learner.disk().acceptedEpoch());
+                    learner, info.acceptedEpoch(), learner.disk().acceptedEpoch());
         }
     }
 
@@ -135,23 +110,15 @@ final class EpochChecker {
     void onAckEpoch(TrackedServer learner, long epoch, PeerMessage.AckEpoch ack) {
         boolean counts = ack.currentEpoch().isPresent();
         if (epoch < learner.acknowledgedEpoch() || (counts && epoch == learner.acknowledgedEpoch())) {
-            throw new InvariantViolation(
-                    "I-EPOCH-FENCE",
+            throw Guarantee.I_EPOCH_FENCE.violation(
                     "server %s accepts epoch %s, but has already accepted %s",
-                    learner,
-                    epoch,
-                    learner.acknowledgedEpoch());
+                    learner, epoch, learner.acknowledgedEpoch());
         }
         DiskChecker disk = learner.disk();
         if (disk.acceptedEpoch() != epoch || (counts && ack.currentEpoch().getAsLong() != disk.currentEpoch())) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s accepts epoch %s with %s, but its disk has acceptedEpoch %s, currentEpoch %s",
-                    learner,
-                    epoch,
-                    ack,
-                    disk.acceptedEpoch(),
-                    disk.currentEpoch());
+                    learner, epoch, ack, disk.acceptedEpoch(), disk.currentEpoch());
         }
         boolean reportsNoHistory = !counts && ack.lastZxid().equals(Zxid.ZERO);
         if (!reportsNoHistory) {
@@ -163,13 +130,9 @@ final class EpochChecker {
     /// Called when the ACK of a proposal or of NEWLEADER is sent.
     void acknowledged(TrackedServer learner, Zxid zxid, LearnerLinkChecker linkChecker) {
         if (zxid.epoch() < learner.acknowledgedEpoch() || linkChecker.epoch() < learner.acknowledgedEpoch()) {
-            throw new InvariantViolation(
-                    "I-EPOCH-FENCE",
+            throw Guarantee.I_EPOCH_FENCE.violation(
                     "server %s acknowledges %s to the leader of epoch %s, but has accepted epoch %s",
-                    learner,
-                    zxid,
-                    linkChecker.epoch(),
-                    learner.acknowledgedEpoch());
+                    learner, zxid, linkChecker.epoch(), learner.acknowledgedEpoch());
         }
         if (zxid.isEpochStart()) {
             adopted(learner, zxid.epoch());
@@ -179,37 +142,29 @@ final class EpochChecker {
     }
 
     private void adopted(TrackedServer learner, long epoch) {
-        checkInitialHistory(learner, epoch, "I-INITIAL-HISTORY");
+        checkInitialHistory(learner, epoch, Guarantee.I_INITIAL_HISTORY);
         if (learner.disk().currentEpoch() != epoch) {
-            throw new InvariantViolation(
-                    "I-INITIAL-HISTORY",
+            throw Guarantee.I_INITIAL_HISTORY.violation(
                     "server %s acknowledges NEWLEADER of epoch %s, but the current epoch on its disk is %s",
-                    learner,
-                    epoch,
-                    learner.disk().currentEpoch());
+                    learner, epoch, learner.disk().currentEpoch());
         }
         learner.markRepaired();
     }
 
-    private void checkInitialHistory(TrackedServer learner, long epoch, String invariant) {
+    private void checkInitialHistory(TrackedServer learner, long epoch, Guarantee invariant) {
         EpochStart start = starts.get(epoch);
         TxnHistory history = learner.disk().history();
         if (start == null) {
-            throw new InvariantViolation(invariant, "server %s adopts epoch %s, which has no leader", learner, epoch);
+            throw invariant.violation("server %s adopts epoch %s, which has no leader", learner, epoch);
         }
         TxnHistory at = history;
         while (at.length() > start.history().length() && at.epoch() == epoch) {
             at = at.previous();
         }
         if (at != start.history()) {
-            throw new InvariantViolation(
-                    invariant,
+            throw invariant.violation(
                     "server %s adopts epoch %s with %s on its disk, but the history of leader %s was %s",
-                    learner,
-                    epoch,
-                    history,
-                    start.leader(),
-                    start.history());
+                    learner, epoch, history, start.leader(), start.history());
         }
     }
 
@@ -220,17 +175,12 @@ final class EpochChecker {
         long accepted = server.disk().acceptedEpoch();
         long current = server.disk().currentEpoch();
         if (accepted < formerAccepted || current < formerCurrent || current > accepted) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "the epochs on the disk of server %s go from accepted %s, current %s to accepted %s, current %s",
-                    server,
-                    formerAccepted,
-                    formerCurrent,
-                    accepted,
-                    current);
+                    server, formerAccepted, formerCurrent, accepted, current);
         }
         if (current > formerCurrent) {
-            checkInitialHistory(server, current, "I-EPOCH-HISTORY");
+            checkInitialHistory(server, current, Guarantee.I_EPOCH_HISTORY);
         }
     }
 
@@ -238,13 +188,9 @@ final class EpochChecker {
     private void checkInEpoch(TrackedServer server, String how) {
         long reached = server.disk().history().epoch();
         if (reached > server.disk().currentEpoch()) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s %s with the history %s, but the current epoch on its disk is %s",
-                    server,
-                    how,
-                    server.disk().history(),
-                    server.disk().currentEpoch());
+                    server, how, server.disk().history(), server.disk().currentEpoch());
         }
     }
 
@@ -260,25 +206,18 @@ final class EpochChecker {
         checkReported(server, vote.zxid(), "a vote");
         checkInEpoch(server, "votes for itself");
         if (vote.peerEpoch() != server.disk().currentEpoch()) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s votes for itself with epoch %s, but the current epoch on its disk is %s",
-                    server,
-                    vote.peerEpoch(),
-                    server.disk().currentEpoch());
+                    server, vote.peerEpoch(), server.disk().currentEpoch());
         }
     }
 
     private static void checkReported(TrackedServer server, Zxid zxid, String where) {
         TxnHistory history = server.disk().history();
         if (!history.zxid().equals(zxid)) {
-            throw new InvariantViolation(
-                    "I-NO-APPLY-AHEAD",
+            throw Guarantee.I_NO_APPLY_AHEAD.violation(
                     "server %s reports in %s that its history ends at %s, but on its disk it ends at %s",
-                    server,
-                    where,
-                    zxid,
-                    history);
+                    server, where, zxid, history);
         }
     }
 }

@@ -11,7 +11,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.ArrayDeque;
@@ -197,8 +197,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
 
     private static void checkAlive(ServerView leader, SessionId session, Decision decision) {
         if (!decision.alive()) {
-            throw new InvariantViolation(
-                    "I-SESSION-LIFE", "leader %s revalidates session %s, which is closed", leader.id(), session);
+            throw Guarantee.I_SESSION_LIFE.violation(
+                    "leader %s revalidates session %s, which is closed", leader.id(), session);
         }
     }
 
@@ -266,11 +266,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private void checkExpiry(ServerView server, SessionId session) {
         Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
         if (deadlines == null || !roles.before(server.id()).isLeading()) {
-            throw new InvariantViolation(
-                    "I-SESSION-EXPIRY",
-                    "server %s expires session %s, but is not an established leader",
-                    server.id(),
-                    session);
+            throw Guarantee.I_SESSION_EXPIRY.violation(
+                    "server %s expires session %s, but is not an established leader", server.id(), session);
         }
         Long notBefore = deadlines.get(session);
         long now = clocks.getOrDefault(server.id(), 0L);
@@ -278,13 +275,9 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                 && notBefore.equals(
                         inheritedDeadlines.getOrDefault(server.id(), Map.of()).get(session));
         if (notBefore == null || (now < notBefore && !isInherited)) {
-            throw new InvariantViolation(
-                    "I-SESSION-EXPIRY",
+            throw Guarantee.I_SESSION_EXPIRY.violation(
                     "leader %s expires session %s at %s ns of its clock; %s",
-                    server.id(),
-                    session,
-                    now,
-                    describe(notBefore));
+                    server.id(), session, now, describe(notBefore));
         }
     }
 
@@ -306,13 +299,9 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                 long renewedUntil =
                         mayLiveUntil.getOrDefault(new Resumption(server.id(), null, session), Long.MIN_VALUE);
                 if (notBefore != null && Math.max(notBefore, renewedUntil) + graceNanos < now) {
-                    throw new InvariantViolation(
-                            "I-SESSION-EXPIRY",
+                    throw Guarantee.I_SESSION_EXPIRY.violation(
                             "session %s should have expired at %s ns on the clock of leader %s, but is alive at %s ns",
-                            session,
-                            notBefore,
-                            server.id(),
-                            now);
+                            session, notBefore, server.id(), now);
                 }
             });
         }

@@ -10,7 +10,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
@@ -69,8 +69,8 @@ public final class FaultyPeersChecker implements SimulationListener {
         }
         Zxid found = recovered.tree().zxid();
         if (!own.damaged && !own.rewriting && own.durable.isAfter(found)) {
-            throw new InvariantViolation(
-                    "I-RECOVERY", "server %s recovers %s, but %s was on its disk", server.id(), found, own.durable);
+            throw Guarantee.I_RECOVERY.violation(
+                    "server %s recovers %s, but %s was on its disk", server.id(), found, own.durable);
         }
         if (!own.damaged && !own.rewriting) {
             checkSame(server, own, recovered.recent());
@@ -87,8 +87,8 @@ public final class FaultyPeersChecker implements SimulationListener {
         for (LoggedTxn txn : recent) {
             LoggedTxn known = own.logged.get(txn.zxid());
             if (known != null && !Arrays.equals(known.encoded(), txn.encoded())) {
-                throw new InvariantViolation(
-                        "I-RECOVERY", "server %s recovers %s, but has logged %s", server.id(), txn, known);
+                throw Guarantee.I_RECOVERY.violation(
+                        "server %s recovers %s, but has logged %s", server.id(), txn, known);
             }
         }
     }
@@ -158,7 +158,7 @@ public final class FaultyPeersChecker implements SimulationListener {
 
     private static void append(ServerView server, ServerRecord own, LoggedTxn txn) {
         if (!txn.zxid().follows(own.end)) {
-            throw new InvariantViolation("I-LOG-CONTIGUOUS", "server %s logs %s after %s", server.id(), txn, own.end);
+            throw Guarantee.I_LOG_CONTIGUOUS.violation("server %s logs %s after %s", server.id(), txn, own.end);
         }
         own.end = txn.zxid();
         own.logged.put(txn.zxid(), txn);
@@ -184,13 +184,9 @@ public final class FaultyPeersChecker implements SimulationListener {
         if (leaderDigest != null
                 && leaderDigest.version() == TxnDigest.VERSION
                 && !leaderDigest.equals(tree.digest())) {
-            throw new InvariantViolation(
-                    "I-DIGEST",
+            throw Guarantee.I_DIGEST.violation(
                     "server %s serves a tree with digest 0x%x after %s, whose txn has digest 0x%x",
-                    server.id(),
-                    tree.digest().treeDigest(),
-                    tree.zxid(),
-                    leaderDigest.treeDigest());
+                    server.id(), tree.digest().treeDigest(), tree.zxid(), leaderDigest.treeDigest());
         }
     }
 
@@ -202,14 +198,12 @@ public final class FaultyPeersChecker implements SimulationListener {
                 continue;
             }
             if (!server.isUp() || !server.status().serving()) {
-                throw new InvariantViolation(
-                        "I-LIVENESS", "server %s is not serving at the end of the run", server.id());
+                throw Guarantee.I_LIVENESS.violation("server %s is not serving at the end of the run", server.id());
             }
             Tree tree = server.tree();
             if (first != null
                     && (!first.zxid().equals(tree.zxid()) || !first.digest().equals(tree.digest()))) {
-                throw new InvariantViolation(
-                        "I-DIGEST",
+                throw Guarantee.I_DIGEST.violation(
                         "at the end, server %s is at %s with digest 0x%x, but another server is at %s with 0x%x",
                         server.id(),
                         tree.zxid(),

@@ -5,6 +5,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.LinkId;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
@@ -65,8 +66,7 @@ final class FollowerSilence {
         if (to.equals(leader)
                 || !question.vote().leader().equals(leader)
                 || !configurations().isVoter(to)) {
-            throw new InvariantViolation(
-                    "I-MSG", "server %s follows %s, and sends %s %s", learner, leader, to, question);
+            throw Guarantee.I_MSG.violation("server %s follows %s, and sends %s %s", learner, leader, to, question);
         }
         if (learner.isBroadcasting() && !(leaderSendsHeartbeats && silence.isLongEnough())) {
             throw violation("suspects it");
@@ -124,12 +124,8 @@ final class FollowerSilence {
     }
 
     private InvariantViolation violation(String what) {
-        return new InvariantViolation(
-                SilenceChecker.ID,
+        return Guarantee.I_SILENCE.violation(
                 "server %s has received nothing from leader %s for %s ms, and %s",
-                learner,
-                leader,
-                silence.nanos() / 1_000_000,
-                what);
+                learner, leader, silence.nanos() / 1_000_000, what);
     }
 }

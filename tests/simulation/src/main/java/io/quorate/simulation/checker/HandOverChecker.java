@@ -8,7 +8,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.zab.quorum.Configurations;
@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Must see each step before the {@link ZabChecker}, from which it takes the state before the step.
 public final class HandOverChecker implements SimulationListener {
-    private static final String ID = "I-HANDOVER";
     private static final long STEP_DOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// @param atNanos on the leader's clock
@@ -71,14 +70,14 @@ public final class HandOverChecker implements SimulationListener {
             switch (effect) {
                 case Effect.SendToPeer(LinkId link, PeerMessage.Synced _) -> {
                     if (syncs.merge(link, -1, Integer::sum) < 0) {
-                        throw new InvariantViolation("I-FIFO", "leader %s answers a sync, but has handed over", id);
+                        throw Guarantee.I_FIFO.violation("leader %s answers a sync, but has handed over", id);
                     }
                 }
                 case Effect.SendToPeer(LinkId _, PeerMessage.HandOver(ServerId successor)) ->
                     onSent(zab.server(id), successor, event, effects);
                 case Effect.Append(var txn)
                 when byLeader.containsKey(id) ->
-                    throw new InvariantViolation(ID, "leader %s proposes %s after it has handed over", id, txn);
+                    throw Guarantee.I_HANDOVER.violation("leader %s proposes %s after it has handed over", id, txn);
                 case Effect.StateChanged(ServerState state, String _)
                 when state == ServerState.LOOKING -> byLeader.remove(id);
                 case Effect.StateChanged(ServerState state, String _)
@@ -87,7 +86,7 @@ public final class HandOverChecker implements SimulationListener {
                 case Effect.ConnectToObserverMaster _ -> nextLeaders.remove(id);
                 case Effect.SendNotification(ServerId _, var notification)
                 when notification.state() == ServerState.LOOKING && nextLeaders.containsKey(id) ->
-                    throw new InvariantViolation(ID, "server %s starts an election after HANDOVER", id);
+                    throw Guarantee.I_HANDOVER.violation("server %s starts an election after HANDOVER", id);
                 case Effect.HandOverRefused _ -> counters.count("handover refused");
                 default -> {
                     // No part of a handover.
@@ -98,7 +97,7 @@ public final class HandOverChecker implements SimulationListener {
         if (begun != null
                 && event instanceof Event.Tick(long nowNanos, long _)
                 && nowNanos - begun.atNanos() > STEP_DOWN_NANOS) {
-            throw new InvariantViolation(ID, "server %s still leads long after it has handed over", id);
+            throw Guarantee.I_HANDOVER.violation("server %s still leads long after it has handed over", id);
         }
     }
 
@@ -111,8 +110,8 @@ public final class HandOverChecker implements SimulationListener {
             finalHistories.put(leader.epoch(), leader.disk().pendingHistory());
             counters.count(event instanceof Event.Tick ? "handover without a request" : "handover on request");
         } else if (!begun.successor().equals(successor)) {
-            throw new InvariantViolation(
-                    ID, "leader %s hands over to %s, and then to %s", leader, begun.successor(), successor);
+            throw Guarantee.I_HANDOVER.violation(
+                    "leader %s hands over to %s, and then to %s", leader, begun.successor(), successor);
         }
     }
 
@@ -137,13 +136,8 @@ public final class HandOverChecker implements SimulationListener {
                 || !configurations.current().mayLead(successor)
                 || !recipients.contains(successor)
                 || !configurations.isQuorum(informed)) {
-            throw new InvariantViolation(
-                    ID,
-                    "leader %s hands over to %s and tells %s, with %s",
-                    leader,
-                    successor,
-                    recipients,
-                    configurations);
+            throw Guarantee.I_HANDOVER.violation(
+                    "leader %s hands over to %s and tells %s, with %s", leader, successor, recipients, configurations);
         }
     }
 
@@ -155,11 +149,11 @@ public final class HandOverChecker implements SimulationListener {
         TxnHistory leaders = finalHistories.get(up.epoch());
         TxnHistory own = learner.disk().pendingHistory();
         if (successor.equals(learner.id()) && leaders != null && !own.contains(leaders)) {
-            throw new InvariantViolation(
-                    ID, "server %s takes over with %s, but its leader has %s", learner, own, leaders);
+            throw Guarantee.I_HANDOVER.violation(
+                    "server %s takes over with %s, but its leader has %s", learner, own, leaders);
         }
         if (!effects.contains(new Effect.CloseLink(link))) {
-            throw new InvariantViolation(ID, "server %s ignores HANDOVER", learner);
+            throw Guarantee.I_HANDOVER.violation("server %s ignores HANDOVER", learner);
         }
         nextLeaders.put(learner.id(), successor);
     }
@@ -167,8 +161,8 @@ public final class HandOverChecker implements SimulationListener {
     private void checkNextLeader(ServerId server, ServerId leader) {
         ServerId successor = nextLeaders.remove(server);
         if (successor != null && !successor.equals(leader)) {
-            throw new InvariantViolation(
-                    ID, "server %s turns to %s, but the successor is %s", server, leader, successor);
+            throw Guarantee.I_HANDOVER.violation(
+                    "server %s turns to %s, but the successor is %s", server, leader, successor);
         }
     }
 }

@@ -14,7 +14,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.ArrayDeque;
@@ -152,8 +152,8 @@ final class HoldChecker implements SimulationListener {
             return;
         }
         if (!roles.before(server).broadcasting() && effects.stream().noneMatch(HoldChecker::beginsBroadcast)) {
-            throw new InvariantViolation(
-                    "I-HOLD-SILENT", "server %s has no leader, but sends %s on connection %s", server, message, id);
+            throw Guarantee.I_HOLD_SILENT.violation(
+                    "server %s has no leader, but sends %s on connection %s", server, message, id);
         }
         if (message instanceof ServerMessage.Reply reply && reply.xid() > 0) {
             Event.ClientRequest answered = connection.unanswered.poll();
@@ -202,13 +202,9 @@ final class HoldChecker implements SimulationListener {
                             activeNanos + connection.timeoutNanos * 2 / 3,
                             tracked.lastServedNanos + Math.min(minHoldNanos, connection.timeoutNanos / 6)));
             if (!connection.readOnly && tracked.nowNanos > deadlineNanos) {
-                throw new InvariantViolation(
-                        "I-HOLD-BOUND",
+                throw Guarantee.I_HOLD_BOUND.violation(
                         "server %s still holds connection %s at %s ns of its clock, but had to close it at %s ns",
-                        server,
-                        id,
-                        tracked.nowNanos,
-                        deadlineNanos);
+                        server, id, tracked.nowNanos, deadlineNanos);
             }
         });
     }
@@ -220,8 +216,8 @@ final class HoldChecker implements SimulationListener {
             Event.ClientRequest oldest = connection.unanswered.peek();
             if (oldest != null
                     && effects.stream().noneMatch(effect -> forwards(effect, connection.session, oldest.xid()))) {
-                throw new InvariantViolation(
-                        "I-REPLY-ONCE", "server %s ends its hold, but neither answers nor forwards %s", server, oldest);
+                throw Guarantee.I_REPLY_ONCE.violation(
+                        "server %s ends its hold, but neither answers nor forwards %s", server, oldest);
             }
         }
     }
@@ -239,12 +235,9 @@ final class HoldChecker implements SimulationListener {
         tracked.connections.forEach((id, connection) -> {
             long silenceNanos = tracked.nowNanos - connection.lastRequestNanos;
             if (silenceNanos > connection.timeoutNanos * 2 / 3) {
-                throw new InvariantViolation(
-                        "I-HOLD-BOUND",
+                throw Guarantee.I_HOLD_BOUND.violation(
                         "server %s keeps connection %s, whose client has been silent for %s ms and has left",
-                        server,
-                        id,
-                        TimeUnit.NANOSECONDS.toMillis(silenceNanos));
+                        server, id, TimeUnit.NANOSECONDS.toMillis(silenceNanos));
             }
         });
     }

@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the message order on one link at a leader or an observer master. I-MSG.
@@ -129,15 +129,9 @@ final class LeaderLinkChecker {
 
     private void expect(boolean legal, PeerMessage message) {
         if (!legal) {
-            throw new InvariantViolation(
-                    "I-MSG",
+            throw Guarantee.I_MSG.violation(
                     "illegal %s between leader %s of epoch %s and learner %s; last sent: %s, last acknowledged: %s",
-                    message,
-                    leader,
-                    epoch,
-                    learner == null ? "?" : learner,
-                    sent,
-                    acknowledged);
+                    message, leader, epoch, learner == null ? "?" : learner, sent, acknowledged);
         }
     }
 }

@@ -8,7 +8,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 
 /// Checks the message order on a learner's link to its leader. I-MSG.
 final class LearnerLinkChecker {
@@ -77,15 +77,9 @@ final class LearnerLinkChecker {
     void replaces(LearnerLinkChecker former) {
         redials = former.redials + 1;
         if (!former.lost || former.stage != Stage.CONNECTED || !former.leader.equals(leader) || redials > MAX_REDIALS) {
-            throw new InvariantViolation(
-                    "I-MSG",
+            throw Guarantee.I_MSG.violation(
                     "server %s dials %s again (%s times); its link to %s is %s at stage %s",
-                    learner,
-                    leader,
-                    redials,
-                    former.leader,
-                    former.lost ? "lost" : "open",
-                    former.stage);
+                    learner, leader, redials, former.leader, former.lost ? "lost" : "open", former.stage);
         }
         counters.count("leader dialed again");
     }
@@ -175,16 +169,9 @@ final class LearnerLinkChecker {
 
     private void expect(boolean legal, PeerMessage message) {
         if (!legal) {
-            throw new InvariantViolation(
-                    "I-MSG",
+            throw Guarantee.I_MSG.violation(
                     "server %s exchanges illegal %s with leader %s of epoch %s at stage %s; received: %s, committed: %s",
-                    learner,
-                    message,
-                    leader,
-                    epoch,
-                    stage,
-                    receivedHistory,
-                    committed);
+                    learner, message, leader, epoch, stage, receivedHistory, committed);
         }
     }
 
@@ -228,12 +215,9 @@ final class LearnerLinkChecker {
     private void checkDurable(Zxid zxid) {
         TxnHistory txnHistory = proposals.require(zxid, "acknowledges", learner);
         if (!learner.disk().history().contains(txnHistory)) {
-            throw new InvariantViolation(
-                    "I-DURABLE",
+            throw Guarantee.I_DURABLE.violation(
                     "server %s acknowledges %s, but its disk holds %s",
-                    learner,
-                    zxid,
-                    learner.disk().history());
+                    learner, zxid, learner.disk().history());
         }
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.simulation.checker;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.Map;
@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks at the end of a run that the ensemble has recovered by itself.
 final class LivenessChecker {
-    private static final String ID = "I-LIVENESS";
 
     private final ConfigChainChecker chain;
     private final CommitChecker commits;
@@ -37,7 +36,7 @@ final class LivenessChecker {
             if (view.isUp()) {
                 up.put(view.id(), view);
             } else if (tracked != null && !tracked.isDamaged()) {
-                throw new InvariantViolation(ID, "server %s is down: %s", view.id(), tracked.downReason());
+                throw Guarantee.I_LIVENESS.violation("server %s is down: %s", view.id(), tracked.downReason());
             }
         }
         if (!voters.isQuorum(trackedServers.values(), tracked -> up.containsKey(tracked.id()))) {
@@ -48,13 +47,13 @@ final class LivenessChecker {
             TrackedServer tracked = trackedServers.get(id);
             if (tracked != null && tracked.isEstablished()) {
                 if (leader != null) {
-                    throw new InvariantViolation(ID, "servers %s and %s both lead", leader, tracked);
+                    throw Guarantee.I_LIVENESS.violation("servers %s and %s both lead", leader, tracked);
                 }
                 leader = tracked;
             }
         }
         if (leader == null) {
-            throw new InvariantViolation(ID, "there is no leader: %s", details(trackedServers, up));
+            throw Guarantee.I_LIVENESS.violation("there is no leader: %s", details(trackedServers, up));
         }
         for (ServerView view : up.values()) {
             TrackedServer tracked = trackedServers.get(view.id());
@@ -74,16 +73,12 @@ final class LivenessChecker {
             Map<ServerId, ServerView> up) {
         Status status = view.status();
         if (!status.serving() || !status.phase().equals("broadcast")) {
-            throw new InvariantViolation(
-                    ID,
-                    "server %s does not serve: %s, its leader is %s",
-                    view.id(),
-                    details(trackedServers, up),
-                    leader);
+            throw Guarantee.I_LIVENESS.violation(
+                    "server %s does not serve: %s, its leader is %s", view.id(), details(trackedServers, up), leader);
         }
         if (status.epoch() != leader.epoch()) {
-            throw new InvariantViolation(
-                    ID, "server %s is in epoch %s, the leader in %s", view.id(), status.epoch(), leader.epoch());
+            throw Guarantee.I_LIVENESS.violation(
+                    "server %s is in epoch %s, the leader in %s", view.id(), status.epoch(), leader.epoch());
         }
     }
 
@@ -92,12 +87,8 @@ final class LivenessChecker {
         boolean observes = server.state() == ServerState.OBSERVING;
         boolean leads = server.state() == ServerState.LEADING;
         if (observes != config.isObserver(server.id()) || (leads && !config.mayLead(server.id()))) {
-            throw new InvariantViolation(
-                    ID,
-                    "server %s is %s, which contradicts the configuration [%s]",
-                    server,
-                    server.state(),
-                    config.text());
+            throw Guarantee.I_LIVENESS.violation(
+                    "server %s is %s, which contradicts the configuration [%s]", server, server.state(), config.text());
         }
     }
 
@@ -109,12 +100,8 @@ final class LivenessChecker {
         ServerId committer = missing.committedBy();
         ServerView clock = committer == null ? null : up.get(committer);
         if (clock != null && clock.localNanos() - missing.committedAtNanos() > timeoutNanos) {
-            throw new InvariantViolation(
-                    ID,
-                    "server %s has applied up to %s, but %s was committed long ago",
-                    server,
-                    server.applied(),
-                    missing);
+            throw Guarantee.I_LIVENESS.violation(
+                    "server %s has applied up to %s, but %s was committed long ago", server, server.applied(), missing);
         }
     }
 
@@ -126,8 +113,8 @@ final class LivenessChecker {
             at = at.previous();
         }
         if (view != null && waiting != null && view.localNanos() - waiting.proposedAtNanos() > timeoutNanos) {
-            throw new InvariantViolation(
-                    ID, "leader %s proposed %s long ago, but it is not committed", leader, waiting);
+            throw Guarantee.I_LIVENESS.violation(
+                    "leader %s proposed %s long ago, but it is not committed", leader, waiting);
         }
     }
 

@@ -13,7 +13,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
 import io.quorate.simulation.reference.Refusals;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// the reserves. Only a write that would grow the tree beyond the limit is refused. An observer does not serve a tree
 /// that its heap cannot hold. The size of a tree depends only on its content.
 public final class MemoryChecker implements SimulationListener, Refusals {
-    private static final String ID = "I-MEMORY";
 
     /// The most that `/zookeeper/config` takes, which each server writes without a txn.
     private static final long CONFIG_BYTES = 700;
@@ -119,21 +118,15 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         long withoutOwn = smallest(server, limits, 0);
         long expected = smallest(server, limits, own);
         if (used != expected && !(used == withoutOwn && largestBytes > own / 5 * 4)) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_MEMORY.violation(
                     "leader %s proposes %s with the limit %s of server %s, expected %s; the others have reported %s",
-                    server.id(),
-                    txn,
-                    used,
-                    String.valueOf(status.memory().limitingServer()),
-                    expected,
-                    limits);
+                    server.id(), txn, used, String.valueOf(status.memory().limitingServer()), expected, limits);
         }
         if (used != expected) {
             counters.count("memory: proposal with a suspended limit");
         } else if (used != withoutOwn && server.tree().persistentBytes() > own + own / 8) {
-            throw new InvariantViolation(
-                    ID, "leader %s applies its limit %s to a tree that has outgrown it", server.id(), own);
+            throw Guarantee.I_MEMORY.violation(
+                    "leader %s applies its limit %s to a tree that has outgrown it", server.id(), own);
         }
     }
 
@@ -159,12 +152,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         long bytes = status.memory().usedBytes();
         largestBytes = Math.max(largestBytes, bytes);
         if (status.state() == ServerState.OBSERVING && status.serving() && bytes > server.memoryLimitBytes() * 5 / 2) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_MEMORY.violation(
                     "observer %s serves a tree of %s bytes, with the heap for a limit of %s",
-                    server.id(),
-                    bytes,
-                    server.memoryLimitBytes());
+                    server.id(), bytes, server.memoryLimitBytes());
         }
     }
 
@@ -174,14 +164,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         tree.znodes().forEachRemaining(builder::znode);
         long loadedBytes = builder.build(tree.zxid()).memoryBytes();
         if (tree.memoryBytes() != loadedBytes || loadedBytes < tree.approximateDataSize()) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_MEMORY.violation(
                     "server %s counts %s bytes at %s, but would count %s after a restart, for %s bytes of paths and data",
-                    server.id(),
-                    tree.memoryBytes(),
-                    tree.zxid(),
-                    loadedBytes,
-                    tree.approximateDataSize());
+                    server.id(), tree.memoryBytes(), tree.zxid(), loadedBytes, tree.approximateDataSize());
         }
     }
 
@@ -202,13 +187,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
                 && after.memoryBytes() > limitBytes + limitBytes / 64
                 && ConfigChainChecker.configIn(txn) == null;
         if (needsReserve && !fitsReserves(txn.txn())) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_MEMORY.violation(
                     "%s grows the tree from %s to %s bytes, with a limit of %s",
-                    txn,
-                    before.memoryBytes(),
-                    after.memoryBytes(),
-                    limitBytes);
+                    txn, before.memoryBytes(), after.memoryBytes(), limitBytes);
         }
         if (needsReserve) {
             counters.count("memory: write from a reserve");
@@ -245,14 +226,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
     public void check(TxnHeader header, Txn refused) {
         long bytes = before.apply(header, refused).tree().memoryBytes();
         if (limitBytes == 0 || bytes <= before.memoryBytes() || bytes + CONFIG_BYTES <= limitBytes) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_MEMORY.violation(
                     "%s at %s was refused, but takes the tree from %s to %s bytes, with a limit of %s",
-                    refused,
-                    header,
-                    before.memoryBytes(),
-                    bytes,
-                    limitBytes);
+                    refused, header, before.memoryBytes(), bytes, limitBytes);
         }
         counters.count("memory: write refused");
     }

@@ -8,6 +8,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.HashMap;
 import java.util.List;
@@ -163,7 +164,7 @@ final class MessageChecker {
     }
 
     private static InvariantViolation illegal(TrackedServer server, PeerMessage message) {
-        return new InvariantViolation("I-MSG", "server %s (%s) sends %s", server, server.detail(), message);
+        return Guarantee.I_MSG.violation("server %s (%s) sends %s", server, server.detail(), message);
     }
 
     private void record(TrackedServer leader, PeerMessage.FromLeader message) {
@@ -201,12 +202,8 @@ final class MessageChecker {
             if (!voter.equals(leader.id())
                     && !(leader.configFiles().current().isVoter(voter)
                             && linksBetween(leader, voter).anyMatch(LeaderLinkChecker::isActive))) {
-                throw new InvariantViolation(
-                        "I-MSG",
-                        "leader %s reports %s as in sync, but %s is no synchronized voter",
-                        leader,
-                        voters,
-                        voter);
+                throw Guarantee.I_MSG.violation(
+                        "leader %s reports %s as in sync, but %s is no synchronized voter", leader, voters, voter);
             }
         }
     }
@@ -244,8 +241,8 @@ final class MessageChecker {
         TxnHistory txnHistory = proposals.require(zxid, "forwards", master);
         checkOwn(master, txnHistory);
         if (!txnHistory.isCommitted()) {
-            throw new InvariantViolation(
-                    "I-QUORUM-COMMIT", "server %s sends an observer %s, which is not committed", master, txnHistory);
+            throw Guarantee.I_QUORUM_COMMIT.violation(
+                    "server %s sends an observer %s, which is not committed", master, txnHistory);
         }
     }
 
@@ -271,13 +268,8 @@ final class MessageChecker {
     private void checkNoBetterSuccessor(TrackedServer leader, ServerId designated, Zxid zxid) {
         for (ServerId other : chain.active().config().voterIds()) {
             if (chain.active().config().mayLead(other) && hasAcknowledged(leader, other, zxid)) {
-                throw new InvariantViolation(
-                        "I-CONFIG-HANDOVER",
-                        "leader %s hands over to %s, which does not hold %s; %s does",
-                        leader,
-                        designated,
-                        zxid,
-                        other);
+                throw Guarantee.I_CONFIG_HANDOVER.violation(
+                        "leader %s hands over to %s, which does not hold %s; %s does", leader, designated, zxid, other);
             }
         }
     }
@@ -288,12 +280,9 @@ final class MessageChecker {
 
     private static void checkOwn(TrackedServer leader, TxnHistory txnHistory) {
         if (!leader.disk().pendingHistory().contains(txnHistory)) {
-            throw new InvariantViolation(
-                    "I-INTEGRITY",
+            throw Guarantee.I_INTEGRITY.violation(
                     "leader %s sends %s, which is not part of its own history %s",
-                    leader,
-                    txnHistory,
-                    leader.disk().pendingHistory());
+                    leader, txnHistory, leader.disk().pendingHistory());
         }
     }
 }

@@ -15,7 +15,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.ArrayList;
@@ -161,13 +161,9 @@ final class MoveChecker implements SimulationListener {
         boolean isLogged =
                 session.lastMove.isAfter(older.acceptedAfter) || session.lastMove.isAfter(newer.acceptedAfter);
         if (!isLogged && !older.server.equals(newer.server) && !session.hasUnloggedMove) {
-            throw new InvariantViolation(
-                    "I-MOVE-LOGGED",
+            throw Guarantee.I_MOVE_LOGGED.violation(
                     "server %s accepts session %s, but no move is committed since server %s accepted it after %s",
-                    newer.server,
-                    id,
-                    older.server,
-                    older.acceptedAfter);
+                    newer.server, id, older.server, older.acceptedAfter);
         }
     }
 
@@ -199,14 +195,9 @@ final class MoveChecker implements SimulationListener {
     private static void checkNotLeft(LoggedTxn txn, Connection connection) {
         Connection successor = connection.successor;
         if (successor != null) {
-            throw new InvariantViolation(
-                    "I-MOVED",
+            throw Guarantee.I_MOVED.violation(
                     "%s succeeds through connection %s at server %s, after server %s has accepted connection %s",
-                    txn,
-                    connection.id,
-                    connection.server,
-                    successor.server,
-                    successor.id);
+                    txn, connection.id, connection.server, successor.server, successor.id);
         }
     }
 }

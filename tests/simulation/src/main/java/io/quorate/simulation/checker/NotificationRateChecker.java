@@ -1,7 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +35,8 @@ final class NotificationRateChecker {
             window.count = 0;
         }
         if (++window.count > MAX_PER_TICK) {
-            throw new InvariantViolation(
-                    "I-LIVENESS", "server %s has sent server %s its vote %s times in one tick", from, to, window.count);
+            throw Guarantee.I_LIVENESS.violation(
+                    "server %s has sent server %s its vote %s times in one tick", from, to, window.count);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.HashMap;
@@ -57,11 +57,8 @@ final class OwnerChecker implements SimulationListener {
                 && txn.txn().equals(new Txn.Failed(ErrorCode.SESSION_MOVED))
                 && !resumed.contains(session)
                 && route.link().equals(currentLinks.get(route.server()))) {
-            throw new InvariantViolation(
-                    "I-NOT-MOVED",
-                    "%s rejects a write from server %s, which the session never left",
-                    txn,
-                    route.server());
+            throw Guarantee.I_NOT_MOVED.violation(
+                    "%s rejects a write from server %s, which the session never left", txn, route.server());
         }
     }
 }

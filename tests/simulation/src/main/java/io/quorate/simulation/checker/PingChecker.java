@@ -5,7 +5,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.HashMap;
@@ -67,8 +67,7 @@ final class PingChecker implements SimulationListener {
         boolean answered = effects.stream()
                 .anyMatch(effect -> effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing _));
         if (follows && link.equals(leaderLinks.get(server.id())) && !answered) {
-            throw new InvariantViolation(
-                    "I-SESSION-EXPIRY", "server %s does not reply to a ping of its leader", server.id());
+            throw Guarantee.I_SESSION_EXPIRY.violation("server %s does not reply to a ping of its leader", server.id());
         }
     }
 
@@ -96,13 +95,9 @@ final class PingChecker implements SimulationListener {
         if (event instanceof Event.Tick && !handedOver.contains(server.id())) {
             links.forEach((link, lastNanos) -> {
                 if (lastNanos < now - tickNanos) {
-                    throw new InvariantViolation(
-                            "I-SESSION-EXPIRY",
+                    throw Guarantee.I_SESSION_EXPIRY.violation(
                             "leader %s has not pinged the follower on link %s since %s ns of its clock, and it is %s ns",
-                            server.id(),
-                            link,
-                            lastNanos,
-                            now);
+                            server.id(), link, lastNanos, now);
                 }
             });
         }

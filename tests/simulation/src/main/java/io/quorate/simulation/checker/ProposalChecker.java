@@ -2,7 +2,7 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +35,7 @@ final class ProposalChecker {
     TxnHistory require(Zxid zxid, String what, TrackedServer server) {
         TxnHistory txnHistory = txnHistories.get(zxid);
         if (txnHistory == null) {
-            throw new InvariantViolation(
-                    "I-INTEGRITY", "server %s %s %s, which no leader has proposed", server, what, zxid);
+            throw Guarantee.I_INTEGRITY.violation("server %s %s %s, which no leader has proposed", server, what, zxid);
         }
         return txnHistory;
     }
@@ -45,8 +44,8 @@ final class ProposalChecker {
     TxnHistory require(LoggedTxn txn, String what, TrackedServer server) {
         TxnHistory txnHistory = require(txn.zxid(), what, server);
         if (!txnHistory.endsWith(txn)) {
-            throw new InvariantViolation(
-                    "I-INTEGRITY", "server %s %s %s, but the proposed txn is %s", server, what, txn, txnHistory.txn());
+            throw Guarantee.I_INTEGRITY.violation(
+                    "server %s %s %s, but the proposed txn is %s", server, what, txn, txnHistory.txn());
         }
         return txnHistory;
     }
@@ -58,29 +57,21 @@ final class ProposalChecker {
         Zxid zxid = txn.zxid();
         TxnHistory former = txnHistories.get(zxid);
         if (former != null) {
-            throw new InvariantViolation(
-                    "I-ZXID-UNIQUE",
-                    "leader %s proposes %s, but that zxid was already used by %s",
-                    leader,
-                    txn,
-                    former.txn());
+            throw Guarantee.I_ZXID_UNIQUE.violation(
+                    "leader %s proposes %s, but that zxid was already used by %s", leader, txn, former.txn());
         }
         if (!leader.isEstablished() || zxid.epoch() != leader.epoch()) {
-            throw new InvariantViolation(
-                    "I-ZXID-UNIQUE",
+            throw Guarantee.I_ZXID_UNIQUE.violation(
                     "server %s (%s, epoch %s) proposes %s without leading that epoch",
-                    leader,
-                    leader.detail(),
-                    leader.epoch(),
-                    txn);
+                    leader, leader.detail(), leader.epoch(), txn);
         }
         Zxid expected =
                 last.getOrDefault(zxid.epoch(), Zxid.startOf(zxid.epoch())).next();
         if (!zxid.equals(expected)) {
-            throw new InvariantViolation("I-ZXID-UNIQUE", "leader %s proposes %s, expected %s", leader, txn, expected);
+            throw Guarantee.I_ZXID_UNIQUE.violation("leader %s proposes %s, expected %s", leader, txn, expected);
         }
         if (!zxid.follows(after.zxid())) {
-            throw new InvariantViolation("I-LOG-CONTIGUOUS", "leader %s proposes %s after %s", leader, txn, after);
+            throw Guarantee.I_LOG_CONTIGUOUS.violation("leader %s proposes %s after %s", leader, txn, after);
         }
         TxnHistory txnHistory = after.append(txn, leader.nowNanos());
         txnHistories.put(zxid, txnHistory);

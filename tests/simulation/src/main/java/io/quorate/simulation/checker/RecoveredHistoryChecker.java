@@ -15,7 +15,7 @@ import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.reference.ZnodeVersion;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 /// It replaces the other checkers of servers, which know only one history. Servers with an abandoned history may elect
 /// a leader and serve among themselves. They are checked from the moment at which they learn of the recovery.
 public final class RecoveredHistoryChecker implements SimulationListener {
-    private static final String ID = "I-RECOVERED";
 
     private final Zxid start;
     private final Counters counters;
@@ -75,19 +74,16 @@ public final class RecoveredHistoryChecker implements SimulationListener {
                 .filter(znode -> znode != null && !znode.isEphemeral())
                 .toList();
         if (!after.sessions().isEmpty() || after.paths().size() != expected.size()) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_RECOVERED.violation(
                     "a recovery from %s leaves the sessions %s and the znodes %s",
-                    before,
-                    after.sessions(),
-                    after.paths());
+                    before, after.sessions(), after.paths());
         }
         for (ZnodeVersion znode : expected) {
             ZnodeVersion found = after.find(znode.path());
             // Servers write the configuration and the usage of quotas themselves.
             if (found == null || !(znode.path().startsWith("/zookeeper/") || isSame(znode, found))) {
-                throw new InvariantViolation(
-                        ID, "a recovery from %s turns %s into %s", before, znode, String.valueOf(found));
+                throw Guarantee.I_RECOVERED.violation(
+                        "a recovery from %s turns %s into %s", before, znode, String.valueOf(found));
             }
         }
     }
@@ -126,11 +122,9 @@ public final class RecoveredHistoryChecker implements SimulationListener {
             joined.add(server.id());
             trees.started(server, recovered);
         } else if (joined.contains(server.id())) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_RECOVERED.violation(
                     "server %s starts with %s again",
-                    server.id(),
-                    recovered.tree().zxid());
+                    server.id(), recovered.tree().zxid());
         }
     }
 
@@ -177,12 +171,8 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         long epoch = leader.status().epoch();
         ServerId former = leaders.putIfAbsent(epoch, leader.id());
         if (former != null) {
-            throw new InvariantViolation(
-                    "I-ONE-LEADER",
-                    "epoch %s was led by server %s, and is now led by server %s",
-                    epoch,
-                    former,
-                    leader.id());
+            throw Guarantee.I_ONE_LEADER.violation(
+                    "epoch %s was led by server %s, and is now led by server %s", epoch, former, leader.id());
         }
     }
 
@@ -192,12 +182,8 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         }
         List<LoggedTxn> txns = states.proposedUpTo(zxid);
         if (txns == null) {
-            throw new InvariantViolation(
-                    "I-DURABLE",
-                    "server %s applies %s, whose history lacks the committed txn %s",
-                    server.id(),
-                    zxid,
-                    states.last());
+            throw Guarantee.I_DURABLE.violation(
+                    "server %s applies %s, whose history lacks the committed txn %s", server.id(), zxid, states.last());
         }
         for (LoggedTxn txn : txns) {
             states.commit(txn);
@@ -208,8 +194,8 @@ public final class RecoveredHistoryChecker implements SimulationListener {
 
     private void checkAbandoned(ServerView server, Event event) {
         if (joined.contains(server.id())) {
-            throw new InvariantViolation(
-                    ID, "server %s returns to %s", server.id(), server.tree().zxid());
+            throw Guarantee.I_RECOVERED.violation(
+                    "server %s returns to %s", server.id(), server.tree().zxid());
         }
         if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             onReport(server, from, notification.report());
@@ -219,8 +205,8 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         if (informed.contains(server.id())) {
             Status status = server.status();
             if (status.serving() || status.readOnly() || status.holding() || status.state() == ServerState.LEADING) {
-                throw new InvariantViolation(
-                        ID, "server %s knows of the recovery, but serves or leads with %s", server.id(), status.zxid());
+                throw Guarantee.I_RECOVERED.violation(
+                        "server %s knows of the recovery, but serves or leads with %s", server.id(), status.zxid());
             }
         } else if (roles.hasEnteredBroadcast(server.id())
                 && roles.now(server.id()).isLeading()) {
@@ -242,8 +228,8 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         if (handshake.isNew()) {
             granted.add(session);
         } else if (!granted.contains(session) && !server.status().readOnly()) {
-            throw new InvariantViolation(
-                    ID, "server %s resumes session %s, which is from before the recovery", server.id(), session);
+            throw Guarantee.I_RECOVERED.violation(
+                    "server %s resumes session %s, which is from before the recovery", server.id(), session);
         }
     }
 
@@ -251,7 +237,8 @@ public final class RecoveredHistoryChecker implements SimulationListener {
     public void ended(Iterable<? extends ServerView> servers) {
         for (ServerView server : servers) {
             if (server.isUp() && isNew(server.tree().zxid())) {
-                trees.compareFully("I-STATE", "at the end, server %s has".formatted(server.id()), server.tree());
+                trees.compareFully(
+                        Guarantee.I_STATE, "at the end, server %s has".formatted(server.id()), server.tree());
             }
         }
     }

@@ -4,7 +4,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 
 /// Compares the state that a server recovers with the writes that its storage had confirmed. I-DURABLE,
@@ -25,13 +25,8 @@ final class RecoveryChecker {
         long accepted = recovered.acceptedEpoch();
         long current = recovered.currentEpoch();
         if (current > accepted || found.epoch() > current) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
-                    "server %s recovers %s with accepted epoch %s, current epoch %s",
-                    server,
-                    found,
-                    accepted,
-                    current);
+            throw Guarantee.I_EPOCH_PROMISE.violation(
+                    "server %s recovers %s with accepted epoch %s, current epoch %s", server, found, accepted, current);
         }
         if (server.isDamaged()) {
             checkAfterDamage(server, found, recovered);
@@ -48,8 +43,7 @@ final class RecoveryChecker {
         if (recovered.mayVote()
                 && !server.looksNew()
                 && !undamaged.mayRecoverAfterDamage(found, recovered.acceptedEpoch(), recovered.currentEpoch())) {
-            throw new InvariantViolation(
-                    "I-DURABLE",
+            throw Guarantee.I_DURABLE.violation(
                     "server %s wants to vote with %s, accepted epoch %s, current epoch %s, "
                             + "but before it was damaged its disk held %s with %s, %s",
                     server,
@@ -66,25 +60,15 @@ final class RecoveryChecker {
     private void checkAgainstDisk(TrackedServer server, TxnHistory found, long accepted, long current) {
         DiskChecker disk = server.disk();
         if (!disk.mayRecover(found)) {
-            throw new InvariantViolation(
-                    found.contains(disk.history()) ? "I-RECOVERY" : "I-DURABLE",
-                    "server %s recovers %s, but %s was durable and writes up to %s were pending",
-                    server,
-                    found,
-                    disk.history(),
-                    disk.pendingHistory());
+            throw (found.contains(disk.history()) ? Guarantee.I_RECOVERY : Guarantee.I_DURABLE)
+                    .violation(
+                            "server %s recovers %s, but %s was durable and writes up to %s were pending",
+                            server, found, disk.history(), disk.pendingHistory());
         }
         if (!disk.mayRecover(found, accepted, current)) {
-            throw new InvariantViolation(
-                    "I-EPOCH-PROMISE",
+            throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s recovers %s with accepted epoch %s, current epoch %s, but its disk held %s with %s, %s",
-                    server,
-                    found,
-                    accepted,
-                    current,
-                    disk.history(),
-                    disk.acceptedEpoch(),
-                    disk.currentEpoch());
+                    server, found, accepted, current, disk.history(), disk.acceptedEpoch(), disk.currentEpoch());
         }
         if (found == disk.history()) {
             counters.count("recovery of the durable history");
@@ -100,18 +84,13 @@ final class RecoveryChecker {
         TxnHistory at = found;
         for (LoggedTxn txn : recent.reversed()) {
             if (!at.zxid().equals(txn.zxid())) {
-                throw new InvariantViolation(
-                        "I-LOG-CONTIGUOUS",
+                throw Guarantee.I_LOG_CONTIGUOUS.violation(
                         "server %s loads a history that ends at %s, but its recent txns from %s have %s instead of %s",
-                        server,
-                        found,
-                        recent.getFirst(),
-                        txn,
-                        at);
+                        server, found, recent.getFirst(), txn, at);
             }
             if (at.zxid().equals(Zxid.ZERO) || !at.endsWith(txn)) {
-                throw new InvariantViolation(
-                        "I-INTEGRITY", "server %s loads %s, but the proposed txn is %s", server, txn, at.txn());
+                throw Guarantee.I_INTEGRITY.violation(
+                        "server %s loads %s, but the proposed txn is %s", server, txn, at.txn());
             }
             at = at.previous();
         }

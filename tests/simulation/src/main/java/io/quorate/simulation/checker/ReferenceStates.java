@@ -8,6 +8,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
@@ -86,7 +87,7 @@ final class ReferenceStates implements SimulationListener {
     }
 
     private static InvariantViolation invalidTxn(LoggedTxn txn, IllegalStateException e) {
-        return new InvariantViolation("I-VERSION", "%s cannot be applied to the preceding state: %s", txn, e);
+        return Guarantee.I_VERSION.violation("%s cannot be applied to the preceding state: %s", txn, e);
     }
 
     // ---- queries

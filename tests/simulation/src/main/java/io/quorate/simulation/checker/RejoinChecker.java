@@ -11,7 +11,7 @@ import io.quorate.replica.LinkId;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
@@ -29,7 +29,6 @@ import java.util.Set;
 ///
 /// Must see each step before the {@link ZabChecker}, from which it takes the state before the step.
 public final class RejoinChecker implements SimulationListener {
-    private static final String ID = "I-REJOIN";
 
     /// What a server had when its disk was damaged or wiped.
     ///
@@ -82,11 +81,9 @@ public final class RejoinChecker implements SimulationListener {
         boolean hasWritten =
                 recovered.acceptedEpoch() > 0 || recovered.tree().zxid().isAfter(Zxid.ZERO);
         if (admitted.contains(id) && hasWritten) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_REJOIN.violation(
                     "server %s may vote with %s, but has not finished rejoining",
-                    id,
-                    recovered.tree().zxid());
+                    id, recovered.tree().zxid());
         }
         rejoining.remove(id);
         if (hasWritten && !server.isRolledBack()) {
@@ -96,7 +93,7 @@ public final class RejoinChecker implements SimulationListener {
 
     private void begin(ServerId server, Rejoin reason) {
         if (!everDamaged.contains(server) || reason == Rejoin.SUPERSEDED) {
-            throw new InvariantViolation(ID, "server %s is rejoining without a cause: %s", server, reason);
+            throw Guarantee.I_REJOIN.violation("server %s is rejoining without a cause: %s", server, reason);
         }
         rejoining.add(server);
         counters.count("rejoin: started as " + reason);
@@ -114,7 +111,8 @@ public final class RejoinChecker implements SimulationListener {
     public void stepped(ServerView view, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.KeepLostWrites) {
-                throw new InvariantViolation(ID, "server %s emits %s, but no committed txn is lost", view.id(), effect);
+                throw Guarantee.I_REJOIN.violation(
+                        "server %s emits %s, but no committed txn is lost", view.id(), effect);
             } else if (effect instanceof Effect.SaveRejoin(Rejoin reason)
                     && reason != Rejoin.NONE
                     && everDamaged.isEmpty()) {
@@ -170,7 +168,7 @@ public final class RejoinChecker implements SimulationListener {
                 && notification.report().formerMembers().contains(server.id())
                 && known.voterIds().stream().noneMatch(known::isIndispensable)
                 && effects.stream().noneMatch(Effect.SaveRejoin.class::isInstance)) {
-            throw new InvariantViolation(ID, "server %s is empty, and ignores that server %s knows it", server, from);
+            throw Guarantee.I_REJOIN.violation("server %s is empty, and ignores that server %s knows it", server, from);
         }
     }
 
@@ -189,7 +187,7 @@ public final class RejoinChecker implements SimulationListener {
             default -> false;
         };
         if (isIllegal) {
-            throw new InvariantViolation(ID, "server %s is rejoining, but emits %s", server, effect);
+            throw Guarantee.I_REJOIN.violation("server %s is rejoining, but emits %s", server, effect);
         }
     }
 
@@ -199,7 +197,7 @@ public final class RejoinChecker implements SimulationListener {
                 return;
             }
             if (effect instanceof Effect.SaveEpochs) {
-                throw new InvariantViolation(ID, "server %s accepts an epoch without its marker on disk", server);
+                throw Guarantee.I_REJOIN.violation("server %s accepts an epoch without its marker on disk", server);
             }
         }
     }
@@ -223,8 +221,8 @@ public final class RejoinChecker implements SimulationListener {
     private void checkSetAside(TrackedServer server, Event event) {
         if (!(event instanceof Event.FromLeader(LinkId _, PeerMessage.LeaderInfo info))
                 || !(hasZooKeepers || !zab.isVoter(server.id()) || zab.isEstablished(info.newEpoch()))) {
-            throw new InvariantViolation(
-                    "I-SET-ASIDE", "server %s sets its files aside after %s, without a leader", server, event);
+            throw Guarantee.I_SET_ASIDE.violation(
+                    "server %s sets its files aside after %s, without a leader", server, event);
         }
         counters.count("rejoin: files set aside");
     }
@@ -243,14 +241,9 @@ public final class RejoinChecker implements SimulationListener {
         }
         boolean isStale = zab.isEstablished(loss.epoch()) && server.epoch() < loss.epoch();
         if (isStale || !server.disk().history().contains(committed)) {
-            throw new InvariantViolation(
-                    ID,
+            throw Guarantee.I_REJOIN.violation(
                     "server %s votes again with %s in epoch %s, but had the committed txn %s in epoch %s",
-                    server,
-                    server.disk().history(),
-                    server.epoch(),
-                    committed,
-                    loss.epoch());
+                    server, server.disk().history(), server.epoch(), committed, loss.epoch());
         }
     }
 
@@ -258,7 +251,7 @@ public final class RejoinChecker implements SimulationListener {
         QuorumRule voters = new QuorumRule(server.configFiles().current().current());
         if (!everDamaged.containsAll(withoutData)
                 || voters.isQuorum(zab.servers(), other -> !withoutData.contains(other.id()))) {
-            throw new InvariantViolation(ID, "server %s gives up, as servers %s have no data", server, withoutData);
+            throw Guarantee.I_REJOIN.violation("server %s gives up, as servers %s have no data", server, withoutData);
         }
         counters.count("rejoin: given up without a quorum");
     }
@@ -287,12 +280,9 @@ public final class RejoinChecker implements SimulationListener {
         }
         QuorumRule voters = new QuorumRule(config);
         if (!voters.isQuorum(zab.servers(), other -> other == leader || confirmed.contains(other.id()))) {
-            throw new InvariantViolation(
-                    "I-ADMISSION",
+            throw Guarantee.I_ADMISSION.violation(
                     "leader %s (%s) admits a rejoining voter, but only %s have confirmed it since",
-                    leader,
-                    leader.detail(),
-                    confirmed);
+                    leader, leader.detail(), confirmed);
         }
         counters.count("rejoin: admitted");
     }

@@ -5,7 +5,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.reference.ZnodeVersion;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import org.jspecify.annotations.Nullable;
 
 /// I-REMOVAL: the leader removes a znode on its own only if it has no children and is due at the txn's time. It
@@ -18,7 +18,7 @@ final class RemovalChecker {
         if (txn.txn() instanceof Txn.Delete(OpCode type, String path) && type == OpCode.DELETE_CONTAINER) {
             String problemWith = problemWith(before.find(path), txn.header().timeMillis());
             if (problemWith != null) {
-                throw new InvariantViolation("I-REMOVAL", "%s removes %s, which %s", txn, path, problemWith);
+                throw Guarantee.I_REMOVAL.violation("%s removes %s, which %s", txn, path, problemWith);
             }
         }
     }

@@ -9,7 +9,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.simulation.reference.State;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
@@ -107,14 +107,9 @@ final class ReplayChecker implements SimulationListener {
                 ? TreeComparison.difference(tree, expected)
                 : "it is at %s".formatted(tree.zxid());
         if (difference != null) {
-            throw new InvariantViolation(
-                    "I-REPLAY-IDEMPOTENT",
+            throw Guarantee.I_REPLAY_IDEMPOTENT.violation(
                     "%s at %s is wrong after replaying %d txns up to %s: %s",
-                    what,
-                    source.zxid(),
-                    moment.endIndex() - from,
-                    end,
-                    difference);
+                    what, source.zxid(), moment.endIndex() - from, end, difference);
         }
     }
 
@@ -136,8 +131,7 @@ final class ReplayChecker implements SimulationListener {
             }
             return builder.build(source.zxid());
         } catch (MalformedException e) {
-            throw new InvariantViolation(
-                    "I-REPLAY-IDEMPOTENT", "the snapshot at %s cannot be read: %s", source.zxid(), e);
+            throw Guarantee.I_REPLAY_IDEMPOTENT.violation("the snapshot at %s cannot be read: %s", source.zxid(), e);
         }
     }
 }

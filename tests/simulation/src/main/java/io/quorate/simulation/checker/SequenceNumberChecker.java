@@ -5,7 +5,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.simulation.reference.State;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +55,8 @@ final class SequenceNumberChecker {
     private void checkNumber(LoggedTxn txn, Txn.Create create, String asked, StateOverlay overlay) {
         Integer number = create.path().startsWith(asked) ? number(create.path(), asked.length()) : null;
         if (number == null) {
-            throw new InvariantViolation(
-                    "I-SEQ", "%s creates %s, expected %s followed by a number", txn, create.path(), asked);
+            throw Guarantee.I_SEQ.violation(
+                    "%s creates %s, expected %s followed by a number", txn, create.path(), asked);
         }
         String path = ZnodePath.parent(create.path());
         StateOverlay.ZnodeSummary facts = overlay.find(path);
@@ -65,8 +65,7 @@ final class SequenceNumberChecker {
         Parent parent = new Parent(path, facts != null && ZnodePath.isReserved(path) ? 0 : czxid);
         Integer last = numbers.put(parent, number);
         if (last != null && last != Integer.MAX_VALUE && number <= last) {
-            throw new InvariantViolation(
-                    "I-SEQ", "%s creates %s, but number %s was already used", txn, create.path(), last);
+            throw Guarantee.I_SEQ.violation("%s creates %s, but number %s was already used", txn, create.path(), last);
         }
     }
 

@@ -14,7 +14,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.reference.ZnodeVersion;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
@@ -58,16 +58,13 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
     @Override
     public void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
         if (conversation.isNew() && !grantedIds.add(session)) {
-            throw new InvariantViolation(
-                    "I-SESSION-ID", "server %s grants session id %s, which was already used", server.id(), session);
+            throw Guarantee.I_SESSION_ID.violation(
+                    "server %s grants session id %s, which was already used", server.id(), session);
         }
         if (!conversation.isNew() && !session.equals(conversation.requested())) {
-            throw new InvariantViolation(
-                    "I-SESSION-ID",
+            throw Guarantee.I_SESSION_ID.violation(
                     "server %s grants session %s to a client that requested %s",
-                    server.id(),
-                    session,
-                    conversation.requested());
+                    server.id(), session, conversation.requested());
         }
         if (!created.contains(session)) {
             checkSessionWithoutTxn(server, conversation, session);
@@ -77,8 +74,8 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
     private void checkSessionWithoutTxn(
             ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
         if (!localSessions && roles.before(server.id()).broadcasting()) {
-            throw new InvariantViolation(
-                    "I-SESSION-LIFE", "server %s accepts session %s, which no txn has created", server.id(), session);
+            throw Guarantee.I_SESSION_LIFE.violation(
+                    "server %s accepts session %s, which no txn has created", server.id(), session);
         }
         if (conversation.isNew()) {
             local.put(session, server.id());
@@ -87,8 +84,8 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
         // A leader revalidates a session while its upgrade is in flight.
         boolean upgrading = proposed.containsKey(session);
         if (!upgrading && !server.id().equals(local.get(session))) {
-            throw new InvariantViolation(
-                    "I-LOCAL", "server %s accepts session %s, which is not local to it", server.id(), session);
+            throw Guarantee.I_LOCAL.violation(
+                    "server %s accepts session %s, which is not local to it", server.id(), session);
         }
     }
 
@@ -105,12 +102,12 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
     private void checkNewId(LoggedTxn txn) {
         SessionId session = txn.header().session();
         if (session.value() == 0 || session.value() == Long.MIN_VALUE) {
-            throw new InvariantViolation("I-SESSION-ID", "%s creates a session with the reserved id %s", txn, session);
+            throw Guarantee.I_SESSION_ID.violation("%s creates a session with the reserved id %s", txn, session);
         }
         Zxid before = proposed.putIfAbsent(session, txn.zxid());
         if (before != null && !before.equals(txn.zxid())) {
-            throw new InvariantViolation(
-                    "I-SESSION-ID", "%s creates session %s, which %s has already created", txn, session, before);
+            throw Guarantee.I_SESSION_ID.violation(
+                    "%s creates session %s, which %s has already created", txn, session, before);
         }
     }
 
@@ -123,12 +120,12 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
             case Txn.CreateSession _ -> {
                 checkNewId(txn);
                 if (rejectedAsLocal.contains(session)) {
-                    throw new InvariantViolation(
-                            "I-LOCAL", "%s upgrades session %s after its ephemeral create was rejected", txn, session);
+                    throw Guarantee.I_LOCAL.violation(
+                            "%s upgrades session %s after its ephemeral create was rejected", txn, session);
                 }
                 local.remove(session);
                 if (!created.add(session)) {
-                    throw new InvariantViolation("I-SESSION-LIFE", "%s creates session %s a second time", txn, session);
+                    throw Guarantee.I_SESSION_LIFE.violation("%s creates session %s a second time", txn, session);
                 }
                 alive.add(session);
             }
@@ -148,12 +145,8 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
             case Txn.Delete(OpCode type, String _) when type == OpCode.DELETE_CONTAINER -> {}
             case Txn.Create create -> {
                 if (create.ephemeral() && !alive.contains(session)) {
-                    throw new InvariantViolation(
-                            "I-EPHEMERAL",
-                            "%s creates %s for session %s, which is not alive",
-                            txn,
-                            create.path(),
-                            session);
+                    throw Guarantee.I_EPHEMERAL.violation(
+                            "%s creates %s for session %s, which is not alive", txn, create.path(), session);
                 }
                 checkMayWrite(txn);
             }
@@ -189,12 +182,9 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
     private void checkAlive(LoggedTxn txn) {
         SessionId session = txn.header().session();
         if (!alive.contains(session)) {
-            throw new InvariantViolation(
-                    "I-SESSION-LIFE",
+            throw Guarantee.I_SESSION_LIFE.violation(
                     "%s belongs to session %s, which %s",
-                    txn,
-                    session,
-                    created.contains(session) ? "is closed" : "no txn has created");
+                    txn, session, created.contains(session) ? "is closed" : "no txn has created");
         }
     }
 
@@ -203,7 +193,7 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
         for (String path : listed) {
             ZnodeVersion entry = before.find(path);
             if (entry == null || entry.stat().ephemeralOwner() != session) {
-                throw new InvariantViolation("I-EPHEMERAL", "%s deletes %s, which the session does not own", txn, path);
+                throw Guarantee.I_EPHEMERAL.violation("%s deletes %s, which the session does not own", txn, path);
             }
         }
     }
@@ -250,13 +240,9 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
         SessionId session = txn.header().session();
         List<String> left = tree.ephemeralsOf(session).keyList();
         if (!left.isEmpty() || tree.sessions().containsKey(session)) {
-            throw new InvariantViolation(
-                    "I-EPHEMERAL",
+            throw Guarantee.I_EPHEMERAL.violation(
                     "server %s at %s has applied %s, but still has the session or its ephemerals: %s",
-                    server.id(),
-                    tree.zxid(),
-                    txn,
-                    left);
+                    server.id(), tree.zxid(), txn, left);
         }
     }
 }

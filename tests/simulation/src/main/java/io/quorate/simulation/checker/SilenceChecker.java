@@ -9,7 +9,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Must see each step before the {@link ZabChecker}, from which it takes the state before the step.
 public final class SilenceChecker implements SimulationListener {
-    static final String ID = "I-SILENCE";
 
     private final ZabChecker zab;
     private final FailoverSettings settings;
@@ -145,8 +144,8 @@ public final class SilenceChecker implements SimulationListener {
                 case Effect.SendNotification(ServerId to, var notification)
                 when notification.suspectsLeader() -> {
                     if (following == null || !settings.detectsSilence()) {
-                        throw new InvariantViolation(
-                                "I-MSG", "server %s (%s) sends %s", server, server.detail(), notification);
+                        throw Guarantee.I_MSG.violation(
+                                "server %s (%s) sends %s", server, server.detail(), notification);
                     }
                     following.onQuestion(to, notification);
                 }
@@ -205,8 +204,8 @@ public final class SilenceChecker implements SimulationListener {
                 }
             }
             if (!server.configFiles().current().current().isQuorum(heard)) {
-                throw new InvariantViolation(
-                        ID, "server %s still leads, but has long heard only from %s", server, heard);
+                throw Guarantee.I_SILENCE.violation(
+                        "server %s still leads, but has long heard only from %s", server, heard);
             }
         }
     }

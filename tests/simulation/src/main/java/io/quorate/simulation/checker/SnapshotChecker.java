@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
@@ -63,14 +63,11 @@ final class SnapshotChecker implements SimulationListener {
 
     private void check(String messagePrefix, Tree tree, boolean mustBeCommitted) {
         if (mustBeCommitted && !states.isCommitted(tree.zxid())) {
-            throw new InvariantViolation(
-                    "I-SNAPSHOT",
+            throw Guarantee.I_SNAPSHOT.violation(
                     "%s a snapshot at %s, which is not committed; the last committed zxid is %s",
-                    messagePrefix,
-                    tree.zxid(),
-                    states.last());
+                    messagePrefix, tree.zxid(), states.last());
         }
-        treeChecker.compareFully("I-SNAPSHOT", messagePrefix, tree);
+        treeChecker.compareFully(Guarantee.I_SNAPSHOT, messagePrefix, tree);
     }
 
     @Override
@@ -98,13 +95,11 @@ final class SnapshotChecker implements SimulationListener {
         Zxid zxid = found.tree().zxid();
         Zxid durableZxid = durable.getOrDefault(server.id(), Zxid.ZERO);
         if (durableZxid.isAfter(zxid)) {
-            throw new InvariantViolation(
-                    "I-PURGE",
+            throw Guarantee.I_PURGE.violation(
                     "after a snapshot or purge, the disk of server %s recovers to %s, but %s was durable",
-                    server.id(),
-                    zxid,
-                    durableZxid);
+                    server.id(), zxid, durableZxid);
         }
-        treeChecker.compareFully("I-PURGE", "the disk of server %s recovers".formatted(server.id()), found.tree());
+        treeChecker.compareFully(
+                Guarantee.I_PURGE, "the disk of server %s recovers".formatted(server.id()), found.tree());
     }
 }

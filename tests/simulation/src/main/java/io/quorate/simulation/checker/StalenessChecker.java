@@ -1,7 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
@@ -32,11 +32,9 @@ final class StalenessChecker {
         } else if (server.state() == ServerState.FOLLOWING || server.state() == ServerState.OBSERVING) {
             long silence = server.nowNanos() - server.contact().leaderContactNanos();
             if (silence > syncLimitTicks * tickNanos) {
-                throw new InvariantViolation(
-                        "I-STALE-BOUND",
+                throw Guarantee.I_STALE_BOUND.violation(
                         "server %s replies to a client, but has received nothing from its leader for %s ms",
-                        server,
-                        TimeUnit.NANOSECONDS.toMillis(silence));
+                        server, TimeUnit.NANOSECONDS.toMillis(silence));
             }
         }
     }
@@ -47,8 +45,8 @@ final class StalenessChecker {
         boolean heard = voters.isQuorum(
                 servers, other -> other == leader || leader.contact().silenceNanos(other.id()) <= limit);
         if (!heard) {
-            throw new InvariantViolation(
-                    "I-STALE-BOUND", "leader %s replies to a client, but has lost contact with its quorum", leader);
+            throw Guarantee.I_STALE_BOUND.violation(
+                    "leader %s replies to a client, but has lost contact with its quorum", leader);
         }
     }
 }

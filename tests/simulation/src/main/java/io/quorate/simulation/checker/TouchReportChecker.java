@@ -6,7 +6,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.HashMap;
@@ -80,12 +80,9 @@ final class TouchReportChecker implements SimulationListener {
     private static void reported(ServerView server, Set<SessionId> sessions, Set<SessionId> touched) {
         for (SessionId session : sessions) {
             if (!touched.contains(session)) {
-                throw new InvariantViolation(
-                        "I-SESSION-EXPIRY",
+                throw Guarantee.I_SESSION_EXPIRY.violation(
                         "server %s does not report the active session %s to its leader, only %s",
-                        server.id(),
-                        session,
-                        touched);
+                        server.id(), session, touched);
             }
         }
         sessions.clear();

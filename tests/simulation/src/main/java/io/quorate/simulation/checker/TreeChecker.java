@@ -10,6 +10,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
@@ -43,23 +44,20 @@ final class TreeChecker implements SimulationListener {
     @Override
     public void started(ServerView server, Recovered recovered) {
         Tree tree = recovered.tree();
-        compareFully("I-RECOVERY", "server %s has loaded from its disk".formatted(server.id()), tree);
+        compareFully(Guarantee.I_RECOVERY, "server %s has loaded from its disk".formatted(server.id()), tree);
         Zxid end = null;
         for (LoggedTxn txn : recovered.recent()) {
             LoggedTxn known = states.find(txn.zxid());
             if (known == null || !Arrays.equals(known.encoded(), txn.encoded())) {
-                throw new InvariantViolation(
-                        "I-RECOVERY",
+                throw Guarantee.I_RECOVERY.violation(
                         "server %s has %s in its log, but the proposed txn is %s",
-                        server.id(),
-                        txn,
-                        String.valueOf(known));
+                        server.id(), txn, String.valueOf(known));
             }
             end = txn.zxid();
         }
         if (end != null && !end.equals(tree.zxid())) {
-            throw new InvariantViolation(
-                    "I-RECOVERY", "server %s has a log up to %s and a tree at %s", server.id(), end, tree.zxid());
+            throw Guarantee.I_RECOVERY.violation(
+                    "server %s has a log up to %s and a tree at %s", server.id(), end, tree.zxid());
         }
         seen.put(server.id(), tree);
     }
@@ -79,18 +77,18 @@ final class TreeChecker implements SimulationListener {
         }
         Zxid zxid = tree.zxid();
         if (roles.now(server.id()).broadcasting() && !states.isCommitted(zxid)) {
-            throw new InvariantViolation(
-                    "I-STATE",
+            throw Guarantee.I_STATE.violation(
                     "server %s serves a tree at %s, which is not committed; the last committed zxid is %s",
-                    server.id(),
-                    zxid,
-                    states.last());
+                    server.id(), zxid, states.last());
         }
         String messagePrefix = "server " + server.id() + " has";
         if (fully || ++treeChanges % FULL_COMPARISON_INTERVAL == 0) {
-            compareFully(event instanceof Event.LogTruncated ? "I-RECOVERY" : "I-STATE", messagePrefix, tree);
+            compareFully(
+                    event instanceof Event.LogTruncated ? Guarantee.I_RECOVERY : Guarantee.I_STATE,
+                    messagePrefix,
+                    tree);
         } else {
-            compareDigest("I-STATE", messagePrefix, tree);
+            compareDigest(Guarantee.I_STATE, messagePrefix, tree);
         }
         compareWithTxn(server, tree);
     }
@@ -99,7 +97,7 @@ final class TreeChecker implements SimulationListener {
     public void ended(Iterable<? extends ServerView> servers) {
         for (ServerView server : servers) {
             if (server.isUp()) {
-                compareFully("I-STATE", "at the end, server %s has".formatted(server.id()), server.tree());
+                compareFully(Guarantee.I_STATE, "at the end, server %s has".formatted(server.id()), server.tree());
             }
         }
     }
@@ -112,17 +110,13 @@ final class TreeChecker implements SimulationListener {
         }
         TxnDigest expected = txn.digest();
         if (expected != null && expected.version() == TxnDigest.VERSION && !expected.equals(tree.digest())) {
-            throw new InvariantViolation(
-                    "I-DIGEST",
+            throw Guarantee.I_DIGEST.violation(
                     "server %s has the digest 0x%x after %s, which carries 0x%x",
-                    server.id(),
-                    tree.digest().treeDigest(),
-                    txn,
-                    expected.treeDigest());
+                    server.id(), tree.digest().treeDigest(), txn, expected.treeDigest());
         }
     }
 
-    private void compareDigest(String invariant, String messagePrefix, Tree tree) {
+    private void compareDigest(Guarantee invariant, String messagePrefix, Tree tree) {
         State state = known(invariant, messagePrefix, tree);
         if (tree.digest().treeDigest() != state.digest()) {
             throw differs(invariant, messagePrefix, tree, state);
@@ -132,35 +126,30 @@ final class TreeChecker implements SimulationListener {
     /// Compares the whole tree, not only the digest.
     ///
     /// @param messagePrefix the start of the failure message, which continues with "a tree"
-    void compareFully(String invariant, String messagePrefix, Tree tree) {
+    void compareFully(Guarantee invariant, String messagePrefix, Tree tree) {
         State state = known(invariant, messagePrefix, tree);
         if (TreeComparison.difference(tree, state) != null) {
             throw differs(invariant, messagePrefix, tree, state);
         }
     }
 
-    private State known(String invariant, String messagePrefix, Tree tree) {
+    private State known(Guarantee invariant, String messagePrefix, Tree tree) {
         State state = states.at(tree.zxid());
         if (state == null) {
-            throw new InvariantViolation(
-                    invariant, "%s a tree at %s, but no such txn was proposed", messagePrefix, tree.zxid());
+            throw invariant.violation("%s a tree at %s, but no such txn was proposed", messagePrefix, tree.zxid());
         }
         return state;
     }
 
-    private InvariantViolation differs(String invariant, String messagePrefix, Tree tree, State state) {
+    private InvariantViolation differs(Guarantee invariant, String messagePrefix, Tree tree, State state) {
         String difference = TreeComparison.difference(tree, state);
         if (difference == null) {
             difference = "its digest is 0x%x and should be 0x%x"
                     .formatted(tree.digest().treeDigest(), state.digest());
         }
         boolean torn = isPartOfMulti(tree, states.find(tree.zxid())) || isPartOfMulti(tree, following(tree.zxid()));
-        return new InvariantViolation(
-                torn ? "I-ATOMIC-MULTI" : invariant,
-                "%s a wrong tree at %s: %s",
-                messagePrefix,
-                tree.zxid(),
-                difference);
+        return (torn ? Guarantee.I_ATOMIC_MULTI : invariant)
+                .violation("%s a wrong tree at %s: %s", messagePrefix, tree.zxid(), difference);
     }
 
     private @Nullable LoggedTxn following(Zxid zxid) {

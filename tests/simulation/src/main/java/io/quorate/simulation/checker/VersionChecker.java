@@ -7,7 +7,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.simulation.reference.State;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +66,7 @@ final class VersionChecker {
         boolean succeeded = !(made instanceof Txn.Failed);
         boolean rejected = made instanceof Txn.Failed(ErrorCode error) && error == ErrorCode.BAD_VERSION;
         if ((succeeded && !holds) || (rejected && (holds || facts == null))) {
-            throw new InvariantViolation(
-                    "I-VERSION",
+            throw Guarantee.I_VERSION.violation(
                     "%s %s the condition that %s has version %s; actual: %s",
                     txn,
                     succeeded ? "rejects" : "refuses",
@@ -110,7 +109,7 @@ final class VersionChecker {
         check(overlay.find(path) == null, txn, "creates %s, which already exists", path);
         StateOverlay.ZnodeSummary parent = existing(txn, ZnodePath.parent(path), overlay);
         if (parent.ephemeral()) {
-            throw new InvariantViolation("I-EPHEMERAL-EXCLUSIVE", "%s creates %s below an ephemeral", txn, path);
+            throw Guarantee.I_EPHEMERAL_EXCLUSIVE.violation("%s creates %s below an ephemeral", txn, path);
         }
         check(
                 create.parentCversion() == parent.cversion() + 1,
@@ -124,14 +123,14 @@ final class VersionChecker {
     private static StateOverlay.ZnodeSummary existing(LoggedTxn txn, String path, StateOverlay overlay) {
         StateOverlay.ZnodeSummary facts = overlay.find(path);
         if (facts == null) {
-            throw new InvariantViolation("I-VERSION", "%s needs %s, which does not exist", txn, path);
+            throw Guarantee.I_VERSION.violation("%s needs %s, which does not exist", txn, path);
         }
         return facts;
     }
 
     private static void check(boolean holds, LoggedTxn txn, String what, Object... values) {
         if (!holds) {
-            throw new InvariantViolation("I-VERSION", "%s", txn + " " + what.formatted(values));
+            throw Guarantee.I_VERSION.violation("%s", txn + " " + what.formatted(values));
         }
     }
 

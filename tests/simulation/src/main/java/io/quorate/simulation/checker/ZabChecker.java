@@ -9,6 +9,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
@@ -240,12 +241,9 @@ public final class ZabChecker implements SimulationListener {
         EnsembleConfig before = leader.configFiles().current().current();
         EnsembleConfig after = chain.active().config();
         if (!before.mayLead(leader.id()) && !after.mayLead(leader.id())) {
-            throw new InvariantViolation(
-                    "I-CONFIG-LEADER",
+            throw Guarantee.I_CONFIG_LEADER.violation(
                     "server %s leads epoch %s, but the active configuration does not allow that: %s",
-                    leader,
-                    leader.epoch(),
-                    after.text());
+                    leader, leader.epoch(), after.text());
         }
     }
 
@@ -321,16 +319,12 @@ public final class ZabChecker implements SimulationListener {
         }
         TxnHistory txnHistory = proposals.require(txn, "logs", server);
         if (!txn.zxid().follows(end.zxid())) {
-            throw new InvariantViolation("I-LOG-CONTIGUOUS", "server %s logs %s after %s", server, txn, end);
+            throw Guarantee.I_LOG_CONTIGUOUS.violation("server %s logs %s after %s", server, txn, end);
         }
         if (txnHistory.previous() != end) {
-            throw new InvariantViolation(
-                    "I-PREFIX",
+            throw Guarantee.I_PREFIX.violation(
                     "server %s logs %s after %s, but its leader logged it after %s",
-                    server,
-                    txn,
-                    end,
-                    txnHistory.previous());
+                    server, txn, end, txnHistory.previous());
         }
         disk.append(txnHistory);
     }
@@ -381,8 +375,8 @@ public final class ZabChecker implements SimulationListener {
             // A snapshot must not contain txns that could still be truncated.
             TxnHistory txnHistory = proposals.require(tree.zxid(), "takes a snapshot at", server);
             if (!txnHistory.isCommitted()) {
-                throw new InvariantViolation(
-                        "I-SNAPSHOT", "server %s takes a snapshot at %s, which is not committed", server, txnHistory);
+                throw Guarantee.I_SNAPSHOT.violation(
+                        "server %s takes a snapshot at %s, which is not committed", server, txnHistory);
             }
         }
     }
@@ -391,12 +385,8 @@ public final class ZabChecker implements SimulationListener {
     private static void checkReadOnlyReply(TrackedServer server, ServerMessage message) {
         if (message instanceof ServerMessage.Reply(int _, Zxid zxid, var _, var _)
                 && !zxid.equals(server.applied().zxid())) {
-            throw new InvariantViolation(
-                    "I-READ-ONLY",
-                    "server %s has no leader and is at %s, but sends %s",
-                    server,
-                    server.applied(),
-                    message);
+            throw Guarantee.I_READ_ONLY.violation(
+                    "server %s has no leader and is at %s, but sends %s", server, server.applied(), message);
         }
     }
 

@@ -9,7 +9,7 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.client.ServerMessage.Reply;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -80,7 +80,7 @@ final class ConnectionHistory {
 
     void opened(SessionId id, SessionHistory history) {
         if (session != null) {
-            throw new InvariantViolation("I-REPLY-ONCE", "the handshake of %s was answered twice", this);
+            throw Guarantee.I_REPLY_ONCE.violation("the handshake of %s was answered twice", this);
         }
         sessionId = id;
         session = history;
@@ -150,8 +150,8 @@ final class ConnectionHistory {
 
     void onReceived(Reply reply) {
         if (hasFailed) {
-            throw new InvariantViolation(
-                    "I-REPLY-ONCE", "%s received %s after a reply that closes the connection", this, reply);
+            throw Guarantee.I_REPLY_ONCE.violation(
+                    "%s received %s after a reply that closes the connection", this, reply);
         }
         if (reply.xid() == AUTH_XID) {
             onAuthReply(reply);
@@ -159,12 +159,12 @@ final class ConnectionHistory {
         }
         Operation operation = outstanding.poll();
         if (operation == null) {
-            throw new InvariantViolation("I-REPLY-ONCE", "%s received %s without an outstanding request", this, reply);
+            throw Guarantee.I_REPLY_ONCE.violation("%s received %s without an outstanding request", this, reply);
         }
         if (operation.xid() != reply.xid()) {
             boolean asked = outstanding.stream().anyMatch(other -> other.xid() == reply.xid());
-            throw new InvariantViolation(
-                    asked ? "I-FIFO" : "I-REPLY-ONCE", "%s received %s before the reply to %s", this, reply, operation);
+            throw (asked ? Guarantee.I_FIFO : Guarantee.I_REPLY_ONCE)
+                    .violation("%s received %s before the reply to %s", this, reply, operation);
         }
         if (operation.request() instanceof Request.Unknown) {
             // The reply to an unknown operation refers to no state.
@@ -173,12 +173,10 @@ final class ConnectionHistory {
         }
         checkMonotonic(reply);
         if (mustBeFresh(operation, reply) && operation.minZxid().isAfter(reply.zxid())) {
-            throw new InvariantViolation(
-                    operation.request().op() == OpCode.SYNC ? "I-SYNC" : "I-READ-LIN",
-                    "%s was answered at %s, but a client had seen %s before the request was sent",
-                    operation,
-                    reply.zxid(),
-                    operation.minZxid());
+            throw (operation.request().op() == OpCode.SYNC ? Guarantee.I_SYNC : Guarantee.I_READ_LIN)
+                    .violation(
+                            "%s was answered at %s, but a client had seen %s before the request was sent",
+                            operation, reply.zxid(), operation.minZxid());
         }
         unchecked.add(new Received.Answer(operation, reply));
     }
@@ -193,8 +191,7 @@ final class ConnectionHistory {
     private void onAuthReply(Reply reply) {
         Request.Auth authRequest = authRequests.poll();
         if (authRequest == null) {
-            throw new InvariantViolation(
-                    "I-REPLY-ONCE", "%s received %s without an outstanding auth request", this, reply);
+            throw Guarantee.I_REPLY_ONCE.violation("%s received %s without an outstanding auth request", this, reply);
         }
         if (reply.error() == ErrorCode.OK) {
             unchecked.add(new Received.Authenticated(Identities.of(authRequest)));
@@ -206,12 +203,10 @@ final class ConnectionHistory {
     private void checkMonotonic(Reply reply) {
         Zxid zxid = reply.zxid();
         if (lastSeenZxid.isAfter(zxid)) {
-            throw new InvariantViolation(
-                    "I-MONOTONIC", "%s received %s after it had seen %s", this, reply, lastSeenZxid);
+            throw Guarantee.I_MONOTONIC.violation("%s received %s after it had seen %s", this, reply, lastSeenZxid);
         }
         if (lastEvent.isAfter(zxid)) {
-            throw new InvariantViolation(
-                    "I-MONOTONIC", "%s received %s after a watch event of %s", this, reply, lastEvent);
+            throw Guarantee.I_MONOTONIC.violation("%s received %s after a watch event of %s", this, reply, lastEvent);
         }
         lastSeenZxid = zxid;
     }
@@ -220,12 +215,12 @@ final class ConnectionHistory {
         Zxid zxid = notification.zxid();
         if (!zxid.equals(Zxid.UNKNOWN)) {
             if (zxid.isAtMost(lastSeenZxid)) {
-                throw new InvariantViolation(
-                        "I-WATCH-ORDER", "%s received %s after it had seen %s", this, notification, lastSeenZxid);
+                throw Guarantee.I_WATCH_ORDER.violation(
+                        "%s received %s after it had seen %s", this, notification, lastSeenZxid);
             }
             if (lastEvent.isAfter(zxid)) {
-                throw new InvariantViolation(
-                        "I-WATCH-ORDER", "%s received %s after a watch event of %s", this, notification, lastEvent);
+                throw Guarantee.I_WATCH_ORDER.violation(
+                        "%s received %s after a watch event of %s", this, notification, lastEvent);
             }
             lastEvent = zxid;
         }

@@ -8,7 +8,7 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.Requester;
 import io.quorate.simulation.reference.State;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -188,11 +188,9 @@ public final class HistoryChecker implements Recorder {
             connections.remove(connection);
             readOnly.put(connection, new ReadOnlyChecker(connectionHistory.connect(), response.session(), states));
         } else if (connectionHistory.knowsPassword() && !reference.hasLocalSessions()) {
-            throw new InvariantViolation(
-                    "I-READ-ONLY",
+            throw Guarantee.I_READ_ONLY.violation(
                     "%s was told by a read-only server that %s has expired",
-                    connectionHistory,
-                    connectionHistory.asked());
+                    connectionHistory, connectionHistory.asked());
         }
     }
 
@@ -203,13 +201,13 @@ public final class HistoryChecker implements Recorder {
         }
         SessionId asked = connectionHistory.asked();
         if (!asked.equals(SessionId.NONE) && !connectionHistory.knowsPassword()) {
-            throw new InvariantViolation("I-SESSION-ID", "%s was accepted with a wrong password", connectionHistory);
+            throw Guarantee.I_SESSION_ID.violation("%s was accepted with a wrong password", connectionHistory);
         }
         SessionId session = response.session();
         SessionHistory known = sessions.get(session);
         if (asked.equals(SessionId.NONE) ? known != null : !asked.equals(session)) {
-            throw new InvariantViolation(
-                    "I-SESSION-ID", "%s asked for session %s and was given %s", connectionHistory, asked, session);
+            throw Guarantee.I_SESSION_ID.violation(
+                    "%s asked for session %s and was given %s", connectionHistory, asked, session);
         }
         if (known == null) {
             known = new SessionHistory(session, lateCopies);
@@ -230,8 +228,7 @@ public final class HistoryChecker implements Recorder {
     private void checkSessionsCreated() {
         granted.removeAll(created);
         if (!granted.isEmpty() && !reference.hasLocalSessions()) {
-            throw new InvariantViolation(
-                    "I-ACKED",
+            throw Guarantee.I_ACKED.violation(
                     "a client was granted session %s, which no txn has created",
                     granted.iterator().next());
         }
@@ -242,12 +239,9 @@ public final class HistoryChecker implements Recorder {
             newestSeenZxid = zxid;
         }
         if (live && zxid.isAfter(commits.last())) {
-            throw new InvariantViolation(
-                    "I-ACKED",
+            throw Guarantee.I_ACKED.violation(
                     "%s received %s, but the last committed zxid is %s",
-                    checked.connectionHistory(),
-                    received,
-                    commits.last());
+                    checked.connectionHistory(), received, commits.last());
         }
         if (checked.connectionHistory().unchecked().size() <= 1) {
             check(checked);
@@ -290,7 +284,7 @@ public final class HistoryChecker implements Recorder {
         Requester requester = new Requester(write.connectionHistory().sessionId(), write.identities());
         String problem = reference.problemWith(write.request(), requester, commit.header(), commit.txn(), null);
         if (problem != null) {
-            throw new InvariantViolation("I-WRITES-LIN", "%s became txn %s: %s", write, commit.zxid(), problem);
+            throw Guarantee.I_WRITES_LIN.violation("%s became txn %s: %s", write, commit.zxid(), problem);
         }
     }
 
@@ -299,8 +293,7 @@ public final class HistoryChecker implements Recorder {
         checkSessionsCreated();
         @Nullable Waiting first = waiting.peek();
         if (first != null) {
-            throw new InvariantViolation(
-                    "I-ACKED",
+            throw Guarantee.I_ACKED.violation(
                     "%s received %s, but the last committed zxid is %s",
                     first.checked().connectionHistory(),
                     first.checked().connectionHistory().unchecked().peek(),

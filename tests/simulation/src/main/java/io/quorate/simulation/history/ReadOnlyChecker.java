@@ -11,6 +11,7 @@ import io.quorate.simulation.reference.ExpectedReply;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.Requester;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -79,12 +80,8 @@ final class ReadOnlyChecker {
     }
 
     private InvariantViolation violation(String what, Object... things) {
-        return new InvariantViolation(
-                "I-READ-ONLY",
+        return Guarantee.I_READ_ONLY.violation(
                 "client %d in session %s at server %s, which has no leader, %s",
-                connect.client(),
-                session,
-                connect.server(),
-                what.formatted(things));
+                connect.client(), session, connect.server(), what.formatted(things));
     }
 }

@@ -12,7 +12,7 @@ import io.quorate.protocol.client.ServerMessage.Reply;
 import io.quorate.simulation.reference.ExpectedReply;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.Requester;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,13 +79,9 @@ final class ReplyChecker {
                         ? watchRequests.catchUps(setWatches, reply.zxid(), this::mayRead)
                         : List.of(List.of());
         if (!expected.contains(catchUps)) {
-            throw new InvariantViolation(
-                    "I-WATCH",
+            throw Guarantee.I_WATCH.violation(
                     "%s was answered at %s after the events %s, expected one of %s",
-                    operation,
-                    reply.zxid(),
-                    catchUps,
-                    expected);
+                    operation, reply.zxid(), catchUps, expected);
         }
         catchUps.clear();
     }
@@ -95,12 +91,8 @@ final class ReplyChecker {
         boolean itself =
                 operation.request().op() == OpCode.CLOSE_SESSION && reply.zxid().equals(closedBy);
         if (closedBy.isAtMost(reply.zxid()) && !itself) {
-            throw new InvariantViolation(
-                    "I-SESSION-LIFE",
-                    "%s was answered at %s, but the session was closed by %s",
-                    operation,
-                    reply.zxid(),
-                    closedBy);
+            throw Guarantee.I_SESSION_LIFE.violation(
+                    "%s was answered at %s, but the session was closed by %s", operation, reply.zxid(), closedBy);
         }
     }
 
@@ -112,7 +104,7 @@ final class ReplyChecker {
                     ? watchRequests.problemWith(operation.request(), reply)
                     : problemWithRead(operation.request(), reply);
             if (problem != null) {
-                throw new InvariantViolation("I-READ-VALID", "%s received %s: %s", operation, reply, problem);
+                throw Guarantee.I_READ_VALID.violation("%s received %s: %s", operation, reply, problem);
             }
             watchRequests.updateWatches(operation.request(), reply);
         }
@@ -124,16 +116,15 @@ final class ReplyChecker {
             return;
         }
         if (commit == null) {
-            throw new InvariantViolation("I-ACKED", "%s received %s, but no such txn is committed", operation, reply);
+            throw Guarantee.I_ACKED.violation("%s received %s, but no such txn is committed", operation, reply);
         }
         if (!commit.zxid().equals(reply.zxid())) {
-            throw new InvariantViolation(
-                    "I-ACKED", "%s received %s, but its txn is %s", operation, reply, commit.zxid());
+            throw Guarantee.I_ACKED.violation("%s received %s, but its txn is %s", operation, reply, commit.zxid());
         }
         ExpectedReply expected = reference.replyTo(operation.request(), commit.header(), commit.txn());
         if (!expected.matches(reply.error(), reply.body())) {
-            throw new InvariantViolation(
-                    "I-WRITES-LIN", "%s became %s and received %s: expected %s", operation, commit, reply, expected);
+            throw Guarantee.I_WRITES_LIN.violation(
+                    "%s became %s and received %s: expected %s", operation, commit, reply, expected);
         }
     }
 

@@ -5,7 +5,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +81,8 @@ final class SessionHistory {
         }
         Operation write = writes.get(cxid);
         if (write == null) {
-            throw new InvariantViolation(
-                    "I-AMBIGUOUS", "no client requested %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
+            throw Guarantee.I_AMBIGUOUS.violation(
+                    "no client requested %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
         }
         CommittedTxns.Commit former = write.commit();
         if (lateCopies && isRejectedCopy(commit, former != null)) {
@@ -90,7 +90,7 @@ final class SessionHistory {
             return null;
         }
         if (former != null) {
-            throw new InvariantViolation("I-AMBIGUOUS", "%s was executed twice, as %s and %s", write, former, commit);
+            throw Guarantee.I_AMBIGUOUS.violation("%s was executed twice, as %s and %s", write, former, commit);
         }
         write.committed(commit);
         if (!commit.zxid().isAfter(closedBy)) {
@@ -114,25 +114,18 @@ final class SessionHistory {
         boolean followsRejected = write.request().op() == OpCode.CLOSE_SESSION
                 && write.writeNumber() == write.connectionHistory().writesRejected();
         if (write.writeNumber() != expected && !(followsRejected && write.writeNumber() > expected)) {
-            throw new InvariantViolation(
-                    "I-FIFO",
+            throw Guarantee.I_FIFO.violation(
                     "%s became txn %s as write %s of its connection, but only %s earlier writes are committed",
-                    write,
-                    commit.zxid(),
-                    write.writeNumber() + 1,
-                    expected);
+                    write, commit.zxid(), write.writeNumber() + 1, expected);
         }
         write.connectionHistory().writeCommitted();
     }
 
     private static void checkRealTimeOrder(Operation write, CommittedTxns.Commit commit) {
         if (!commit.zxid().isAfter(write.minZxid())) {
-            throw new InvariantViolation(
-                    "I-WRITES-LIN",
+            throw Guarantee.I_WRITES_LIN.violation(
                     "%s became txn %s, but a client had seen %s before the request was sent",
-                    write,
-                    commit.zxid(),
-                    write.minZxid());
+                    write, commit.zxid(), write.minZxid());
         }
     }
 
@@ -141,12 +134,9 @@ final class SessionHistory {
     private void checkNotMoved(Operation write, CommittedTxns.Commit commit) {
         int through = write.connectionHistory().ordinal();
         if (through < movedTo && commit.succeeded() && write.request().op() != OpCode.CLOSE_SESSION) {
-            throw new InvariantViolation(
-                    "I-MOVED",
+            throw Guarantee.I_MOVED.violation(
                     "%s succeeded as txn %s although the session has moved to its connection %s",
-                    write,
-                    commit.zxid(),
-                    movedTo);
+                    write, commit.zxid(), movedTo);
         }
         boolean refused = commit.failedWith(ErrorCode.SESSION_MOVED) || commit.failedWith(ErrorCode.SESSION_EXPIRED);
         if (!refused) {

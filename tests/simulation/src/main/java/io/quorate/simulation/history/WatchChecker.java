@@ -7,7 +7,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.simulation.reference.Change;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -165,16 +165,12 @@ final class WatchChecker {
         }
         ExpectedEvent next = expected.poll();
         if (next == null) {
-            throw new InvariantViolation(
-                    "I-WATCH", "%s received %s without a matching watch", connectionHistory, notification);
+            throw Guarantee.I_WATCH.violation(
+                    "%s received %s without a matching watch", connectionHistory, notification);
         }
         if (!possiblyReadable.test(next.acl())) {
-            throw new InvariantViolation(
-                    "I-WATCH",
-                    "%s received %s without READ permission in %s",
-                    connectionHistory,
-                    notification,
-                    next.acl());
+            throw Guarantee.I_WATCH.violation(
+                    "%s received %s without READ permission in %s", connectionHistory, notification, next.acl());
         }
     }
 
@@ -189,14 +185,9 @@ final class WatchChecker {
     /// anyway.
     private void checkMayBeMissing(ExpectedEvent missing, Predicate<List<Acl>> certainlyReadable, Object told) {
         if (certainlyReadable.test(missing.acl())) {
-            throw new InvariantViolation(
-                    "I-WATCH",
+            throw Guarantee.I_WATCH.violation(
                     "%s received %s, but missed the event %s for %s in txn %s",
-                    connectionHistory,
-                    told,
-                    missing.type(),
-                    missing.path(),
-                    missing.zxid());
+                    connectionHistory, told, missing.type(), missing.path(), missing.zxid());
         }
     }
 }

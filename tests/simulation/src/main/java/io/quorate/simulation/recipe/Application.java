@@ -2,6 +2,7 @@ package io.quorate.simulation.recipe;
 
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.RecipeFailure;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +67,7 @@ final class Application {
     }
 
     static InvariantViolation unexpected(String what, CompletableFuture<?> failed) {
-        return new InvariantViolation(
-                "R-NO-ERROR",
+        return Guarantee.R_NO_ERROR.violation(
                 "%s fails with %s",
                 what,
                 failed.exceptionNow() instanceof RecipeFailure failure
@@ -130,7 +130,7 @@ final class Application {
     void close() {
         client.close();
         if (leases.holders().contains(client) || !client.recipes.isIdle()) {
-            throw new InvariantViolation("R-LEAK", "%s is closed, but still has leases or recipes", client.process);
+            throw Guarantee.R_LEAK.violation("%s is closed, but still has leases or recipes", client.process);
         }
     }
 
@@ -151,7 +151,7 @@ final class Application {
         for (LockUser thread : threads) {
             Object unfinished = thread.unfinished();
             if (unfinished != null) {
-                return new InvariantViolation("R-SERVED", "%s still waits for %s", client.process, unfinished);
+                return Guarantee.R_SERVED.violation("%s still waits for %s", client.process, unfinished);
             }
         }
         return views.stream()

@@ -1,6 +1,7 @@
 package io.quorate.simulation.recipe;
 
 import io.quorate.recipe.Mirror;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,11 +67,11 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
                     && children.stream().noneMatch(other -> other.name().equals(child.name()))
                     && !registrations.wasMissingAfter(
                             path + "/" + child.name(), readAt.getOrDefault(child.name(), 0L))) {
-                throw new InvariantViolation("R-VIEW-GAP", "%s has dropped %s, which was never missing", this, child);
+                throw Guarantee.R_VIEW_GAP.violation("%s has dropped %s, which was never missing", this, child);
             }
         }
         if (children.isEmpty() && !shown.isEmpty() && bridges()) {
-            throw new InvariantViolation("R-VIEW-GAP", "%s is empty right after a reconnect", this);
+            throw Guarantee.R_VIEW_GAP.violation("%s is empty right after a reconnect", this);
         }
         if (nowStale && !stale && !closed) {
             stage.count(Situation.VIEW_BECAME_STALE);
@@ -78,7 +79,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
         if (!nowStale && firstConnection == 0) {
             firstConnection = client.connections();
             if (client.seenZxid() < changeBeforeStart) {
-                throw new InvariantViolation("R-VIEW", "%s begins with a state that was already outdated", this);
+                throw Guarantee.R_VIEW.violation("%s begins with a state that was already outdated", this);
             }
         }
         shown = children;
@@ -104,7 +105,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
             throw Application.unexpected(toString(), mirror.result());
         }
         if (!stale && !client.isConnected()) {
-            throw new InvariantViolation("R-VIEW-STALE", "%s has no connection, and is not stale", this);
+            throw Guarantee.R_VIEW_STALE.violation("%s has no connection, and is not stale", this);
         }
         long changeZxid = stage.truth.lastChange(path);
         if (comparedZxid == changeZxid) {
@@ -120,8 +121,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
         } else if (!stale
                 && Math.min(stage.now() - laggingSinceNanos, client.process.runningNanos()) > stage.timeoutNanos / 2
                 && !shown.equals(committed())) {
-            throw new InvariantViolation(
-                    "R-VIEW-STALE", "%s is outdated for half a session timeout, and is not stale", this);
+            throw Guarantee.R_VIEW_STALE.violation("%s is outdated for half a session timeout, and is not stale", this);
         }
     }
 
@@ -140,8 +140,8 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
     }
 
     InvariantViolation wrong() {
-        return new InvariantViolation(
-                "R-VIEW", "%s shows %s%s, expected %s", this, shown, stale ? " and is stale" : "", committed());
+        return Guarantee.R_VIEW.violation(
+                "%s shows %s%s, expected %s", this, shown, stale ? " and is stale" : "", committed());
     }
 
     private List<Child> committed() {

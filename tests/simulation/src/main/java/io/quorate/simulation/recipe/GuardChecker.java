@@ -1,6 +1,6 @@
 package io.quorate.simulation.recipe;
 
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Change;
 import io.quorate.tree.Znode;
 import java.nio.charset.StandardCharsets;
@@ -48,15 +48,15 @@ final class GuardChecker {
         String text = Truth.text(after == null ? before : after);
         Attempt lease = leases.named(text.substring(text.indexOf(' ') + 1));
         if (lease.succeeded || !leases.hasZnode(lease)) {
-            throw new InvariantViolation("R-GUARD", "the former holder %s has written %s", lease, path);
+            throw Guarantee.R_GUARD.violation("the former holder %s has written %s", lease, path);
         }
         if (Arrays.equals(before, after)) {
             stage.count(Situation.GUARDED_WRITE_COMMITTED_TWICE);
             return;
         }
         if (after != null && number(after) != number(before) + 1) {
-            throw new InvariantViolation(
-                    "R-GUARD", "%s has changed %s from %d to %d", lease, path, number(before), number(after));
+            throw Guarantee.R_GUARD.violation(
+                    "%s has changed %s from %d to %d", lease, path, number(before), number(after));
         }
         lease.writes++;
         stage.count(Situation.GUARDED_WRITE_COMMITTED);

@@ -2,7 +2,7 @@ package io.quorate.simulation.recipe;
 
 import io.quorate.recipe.GuardedRequest;
 import io.quorate.recipe.RecipeFailure;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Znode;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,11 +37,11 @@ final class GuardedWork {
     private void onCounter(Optional<byte[]> data) {
         long number = GuardChecker.number(data.orElse(null));
         if (!lease.isValid()) {
-            throw new InvariantViolation("R-GUARD", "%s has ended, but a guarded read succeeds", lease);
+            throw Guarantee.R_GUARD.violation("%s has ended, but a guarded read succeeds", lease);
         }
         Znode committed = stage.truth.tree().find(counter);
         if (!leases.isEvicted(lease) && number != GuardChecker.number(committed == null ? null : committed.data())) {
-            throw new InvariantViolation("R-GUARD", "%s has read the outdated value %d of %s", lease, number, counter);
+            throw Guarantee.R_GUARD.violation("%s has read the outdated value %d of %s", lease, number, counter);
         }
         if (lease.isShared()) {
             later(this::start);
@@ -64,8 +64,7 @@ final class GuardedWork {
     private void write(GuardedRequest.Kind kind, String path, long number, Runnable next) {
         later(() -> send(kind, path, number, _ -> {
             if (lease.writes != ++acknowledgedWrites) {
-                throw new InvariantViolation(
-                        "R-GUARD", "%s of %s by %s succeeds, but is not committed", kind, path, lease);
+                throw Guarantee.R_GUARD.violation("%s of %s by %s succeeds, but is not committed", kind, path, lease);
             }
             next.run();
         }));
@@ -80,7 +79,7 @@ final class GuardedWork {
         request = lease.client.recipes.guard(lease.contender, kind, path, GuardChecker.data(number, lease));
         onResult = next;
         if (!wasValid && !request.result().isCompletedExceptionally()) {
-            throw new InvariantViolation("R-GUARD", "%s has ended, but its guard accepts a request", lease);
+            throw Guarantee.R_GUARD.violation("%s has ended, but its guard accepts a request", lease);
         }
     }
 
@@ -92,7 +91,7 @@ final class GuardedWork {
         }
         if (!pending.result().isDone()) {
             if (!lease.holds()) {
-                throw new InvariantViolation("R-GUARD", "%s has ended, but a guarded request still waits", lease);
+                throw Guarantee.R_GUARD.violation("%s has ended, but a guarded request still waits", lease);
             }
             return;
         }

@@ -8,7 +8,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.LockSpec;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Change;
 import io.quorate.tree.Znode;
 import java.util.ArrayList;
@@ -97,14 +97,14 @@ final class LeaseChecker {
         lease.validUntilNanos = process.nanoTime() + lease.contender.remainingNanos();
         process.note(() -> "HOLDS " + lease + " with token " + new Zxid(lease.token));
         if (!lease.isValid()) {
-            throw new InvariantViolation("R-LEASE", "%s is granted, but has already ended", lease);
+            throw Guarantee.R_LEASE.violation("%s is granted, but has already ended", lease);
         }
         if (!isEvicted(lease)) {
             for (Attempt earlier : leases) {
                 compare(earlier, lease);
             }
             if (!hasZnode(lease)) {
-                throw new InvariantViolation("R-TOKEN", "%s is granted, but has no znode with its token", lease);
+                throw Guarantee.R_TOKEN.violation("%s is granted, but has no znode with its token", lease);
             }
         }
         leases.add(lease);
@@ -126,21 +126,17 @@ final class LeaseChecker {
         earlier.succeeded = true;
         if (earlier.holds() && !isEvicted(earlier)) {
             if (earlier.isValid()) {
-                throw new InvariantViolation("R-EXCLUSIVE", "%s is granted while %s is valid", lease, earlier);
+                throw Guarantee.R_EXCLUSIVE.violation("%s is granted while %s is valid", lease, earlier);
             }
             if (!earlier.client.process.isPaused()) {
-                throw new InvariantViolation("R-LOSS", "%s is granted before %s is reported lost", lease, earlier);
+                throw Guarantee.R_LOSS.violation("%s is granted before %s is reported lost", lease, earlier);
             }
             stage.count(Situation.LEASE_GRANTED_WHILE_FORMER_HOLDER_IS_PAUSED);
         }
         if (lease.token <= earlier.token) {
-            throw new InvariantViolation(
-                    "R-TOKEN",
+            throw Guarantee.R_TOKEN.violation(
                     "%s has token %s, and before it %s had %s",
-                    lease,
-                    new Zxid(lease.token),
-                    earlier,
-                    new Zxid(earlier.token));
+                    lease, new Zxid(lease.token), earlier, new Zxid(earlier.token));
         }
     }
 
@@ -150,15 +146,13 @@ final class LeaseChecker {
         if (lease.isValid()) {
             long untilNanos = client.process.nanoTime() + lease.contender.remainingNanos();
             if (untilNanos - lease.validUntilNanos < 0) {
-                throw new InvariantViolation("R-LEASE", "%s ends earlier than it has said", lease);
+                throw Guarantee.R_LEASE.violation("%s ends earlier than it has said", lease);
             }
             lease.validUntilNanos = untilNanos;
         } else if (lease.holds() && lease.overdueNanos() > TIMER_TOLERANCE_NANOS && !client.process.isPaused()) {
-            throw new InvariantViolation(
-                    "R-LOSS",
+            throw Guarantee.R_LOSS.violation(
                     "%s has ended %d ms ago, and is not reported lost",
-                    lease,
-                    TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()));
+                    lease, TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()));
         }
         // A holder begins to watch its znodes at a heartbeat.
         long watchedAfterNanos = stage.timeoutNanos / 2;
@@ -169,7 +163,7 @@ final class LeaseChecker {
                 && client.process.nanoTime() - lease.grantedNanos > watchedAfterNanos
                 && client.connectedForNanos() > watchedAfterNanos
                 && client.process.runningNanos() > watchedAfterNanos) {
-            throw new InvariantViolation("R-LOSS", "the znode of %s is deleted, and it is not reported lost", lease);
+            throw Guarantee.R_LOSS.violation("the znode of %s is deleted, and it is not reported lost", lease);
         }
     }
 
@@ -185,7 +179,7 @@ final class LeaseChecker {
                     : (attempt.left || attempt.token == 0)
                             && znode.stat().czxid() < sessionZxids.getOrDefault(client.sessionId(), 0L);
             if (isOrphan) {
-                throw new InvariantViolation("R-ORPHAN", "%s has left %s/%s behind", attempt, path, znode.nameString());
+                throw Guarantee.R_ORPHAN.violation("%s has left %s/%s behind", attempt, path, znode.nameString());
             }
         }
     }
@@ -205,7 +199,7 @@ final class LeaseChecker {
                         attempt.client == client && attempt.isShared() && attempt.token == 0 && !attempt.left)
                 .count();
         if (wokenByDeletion.merge(deleted, (int) Math.max(0, woken - readers), Integer::sum) > 1) {
-            throw new InvariantViolation("R-ONE-WAKES", "the deletion of %s wakes several exclusive waiters", deleted);
+            throw Guarantee.R_ONE_WAKES.violation("the deletion of %s wakes several exclusive waiters", deleted);
         }
     }
 
@@ -237,8 +231,7 @@ final class LeaseChecker {
             if (other.owner().equals(created.owner())
                     && Arrays.equals(other.data(), created.data())
                     && other.stat().czxid() != created.stat().czxid()) {
-                throw new InvariantViolation(
-                        "R-ORPHAN", "%s is created, but its contender has %s", path, other.nameString());
+                throw Guarantee.R_ORPHAN.violation("%s is created, but its contender has %s", path, other.nameString());
             }
         }
     }
@@ -260,12 +253,8 @@ final class LeaseChecker {
 
     private void checkMargin(Attempt lease, String event) {
         if (lease.overdueNanos() < stage.timeoutNanos / 6.0 * MARGIN_AFTER_DRIFT) {
-            throw new InvariantViolation(
-                    "R-MARGIN",
-                    "%s ends, and %d ms later %s",
-                    lease,
-                    TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()),
-                    event);
+            throw Guarantee.R_MARGIN.violation(
+                    "%s ends, and %d ms later %s", lease, TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()), event);
         }
     }
 }

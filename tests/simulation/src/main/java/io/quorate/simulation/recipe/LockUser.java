@@ -3,7 +3,7 @@ package io.quorate.simulation.recipe;
 import io.quorate.recipe.Contender;
 import io.quorate.recipe.HolderQuery;
 import io.quorate.recipe.LockKind;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +105,7 @@ final class LockUser {
     private void onResult(Attempt current) {
         if (!Application.resultOf("the attempt " + current, current.contender.result())) {
             if (waits) {
-                throw new InvariantViolation("R-SERVED", "%s has stopped waiting by itself", current);
+                throw Guarantee.R_SERVED.violation("%s has stopped waiting by itself", current);
             }
             stage.count(Situation.LOCK_WAS_NOT_FREE);
             leave(current);
@@ -131,7 +131,7 @@ final class LockUser {
         } else if (reason == Contender.End.ZNODE_DELETED && leases.isEvicted(current)) {
             stage.count(Situation.LEASE_LOST_WITH_ITS_ZNODE);
         } else if (current.overdueNanos() < 0 && !leases.isEvicted(current)) {
-            throw new InvariantViolation("R-LEASE", "%s ends earlier than it has said: %s", current, reason);
+            throw Guarantee.R_LEASE.violation("%s ends earlier than it has said: %s", current, reason);
         }
         switch (random.nextInt(3)) {
             case 0 -> leave(current);

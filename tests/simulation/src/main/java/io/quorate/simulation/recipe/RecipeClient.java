@@ -10,7 +10,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.recipe.Environment;
 import io.quorate.recipe.Recipes;
 import io.quorate.recipe.Reply;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -169,7 +169,7 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     @Override
     public void send(Request request, Consumer<Reply> onReply) {
         if (++requests > MAX_REQUESTS) {
-            throw new InvariantViolation("R-QUIET", "%s has sent %d requests", process, requests);
+            throw Guarantee.R_QUIET.violation("%s has sent %d requests", process, requests);
         }
         if (reaction != null) {
             reaction.add(request);

@@ -4,10 +4,14 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Run;
 import io.quorate.simulation.world.Machine;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -15,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// One run: applications use the recipes under faults; then the faults end and everything must come to rest; then
 /// the applications leave all recipes, and nothing may remain.
-public final class RecipeRun {
+public final class RecipeRun implements Run {
+    private static final int TRACED_LINES = 200;
+
     /// A lost election notification is resent within a minute, and sessions of ended processes have to expire.
     private static final long SETTLE_NANOS = TimeUnit.MINUTES.toNanos(4);
 
@@ -42,28 +48,22 @@ public final class RecipeRun {
         return run;
     }
 
+    @Override
     public long seed() {
         return stage.streams.seed();
     }
 
-    /// Null if all checks have passed.
+    @Override
     public @Nullable Throwable failure() {
         return failure;
     }
 
-    /// The name of the broken invariant, or of the exception's class; empty if the run has passed.
-    public String failureKind() {
-        if (failure instanceof InvariantViolation violation) {
-            return violation.invariant();
-        }
-        return failure == null ? "" : failure.getClass().getSimpleName();
-    }
-
-    /// How often each {@link Situation} and each {@link Fault} has occurred.
+    @Override
     public Counters counters() {
         return stage.counters;
     }
 
+    @Override
     public long simulatedNanos() {
         return stage.now();
     }
@@ -71,6 +71,18 @@ public final class RecipeRun {
     /// The last faults, requests, replies, events and commits.
     public String trace(int lines) {
         return stage.journal.last(lines);
+    }
+
+    /// What has happened before the failure, and how to repeat it.
+    String failureReport() {
+        StringWriter reason = new StringWriter();
+        if (failure instanceof InvariantViolation) {
+            reason.append(failure.getMessage());
+        } else if (failure != null) {
+            failure.printStackTrace(new PrintWriter(reason));
+        }
+        return "%s%nSeed %d fails: %s%nTo reproduce, with all events: ./quorate simulate recipes --seed %d --trace"
+                .formatted(trace(TRACED_LINES), seed(), reason, seed());
     }
 
     private void count(Truth.Commit commit) {
@@ -130,8 +142,7 @@ public final class RecipeRun {
         }
         for (String lock : Locks.ALL) {
             for (Znode znode : stage.truth.children(lock)) {
-                return new InvariantViolation(
-                        "R-ORPHAN", "no application waits, but %s has %s", lock, znode.nameString());
+                return Guarantee.R_ORPHAN.violation("no application waits, but %s has %s", lock, znode.nameString());
             }
         }
         return null;
@@ -142,7 +153,7 @@ public final class RecipeRun {
         Application application = applications.running().getFirst();
         await(this::unhealthy);
         Attempt lease = application.hold(Locks.MUTEX);
-        await(() -> lease.token != 0 ? null : new InvariantViolation("R-SERVED", "%s gets no free lock", lease));
+        await(() -> lease.token != 0 ? null : Guarantee.R_SERVED.violation("%s gets no free lock", lease));
         runFor(stage.timeouts(faults.random, 0.5, 1));
         Wire wire = application.client.wire();
         if (wire != null) {
@@ -151,7 +162,7 @@ public final class RecipeRun {
         }
         runFor(stage.timeoutNanos);
         if (!lease.isValid()) {
-            throw new InvariantViolation("R-KEPT", "%s has ended, although only one connection has failed", lease);
+            throw Guarantee.R_KEPT.violation("%s has ended, although only one connection has failed", lease);
         }
         stage.count(Situation.LEASE_OUTLASTS_A_SILENT_SERVER);
     }
@@ -162,7 +173,7 @@ public final class RecipeRun {
             if (!machine.isUp()
                     || !machine.status().serving()
                     || machine.status().epoch() < epoch) {
-                return new InvariantViolation("I-LIVENESS", "server %s does not serve", machine.id());
+                return Guarantee.I_LIVENESS.violation("server %s does not serve", machine.id());
             }
         }
         return null;
@@ -172,25 +183,20 @@ public final class RecipeRun {
         for (Application application : applications.running()) {
             RecipeClient client = application.client;
             if (!client.recipes.isIdle()) {
-                return new InvariantViolation(
-                        "R-LEAK", "%s has left all recipes, but some still exist", client.process);
+                return Guarantee.R_LEAK.violation("%s has left all recipes, but some still exist", client.process);
             }
             if (!client.watches().isEmpty()) {
-                return new InvariantViolation(
-                        "R-LEAK", "%s still has the watches %s", client.process, client.watches());
+                return Guarantee.R_LEAK.violation("%s still has the watches %s", client.process, client.watches());
             }
         }
         Tree tree = stage.truth.tree();
         for (SessionId owner : tree.ephemeralOwners()) {
-            return new InvariantViolation(
-                    "R-ORPHAN",
-                    "session %s still has %s",
-                    owner,
-                    tree.ephemeralsOf(owner).keyList());
+            return Guarantee.R_ORPHAN.violation(
+                    "session %s still has %s", owner, tree.ephemeralsOf(owner).keyList());
         }
         for (Machine machine : stage.world.machines()) {
             if (machine.isUp() && machine.status().counts().watches() > 0) {
-                return new InvariantViolation("R-LEAK", "server %s still has watches", machine.id());
+                return Guarantee.R_LEAK.violation("server %s still has watches", machine.id());
             }
         }
         return null;

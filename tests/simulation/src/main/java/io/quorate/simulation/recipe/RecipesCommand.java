@@ -1,5 +1,6 @@
 package io.quorate.simulation.recipe;
 
+import io.quorate.simulation.report.Runs;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +66,13 @@ public final class RecipesCommand implements Callable<Integer> {
             print(run.failure() == null ? "All checks passed." : "Seed " + first + " fails: " + run.failure());
             return run.failure() == null ? 0 : 1;
         }
-        RecipeRuns runs = new RecipeRuns(first, count);
-        runs.run(threads, () -> print(runs.summary()));
+        Runs<RecipeRun> runs = new Runs<>();
+        runs.run(RecipeRun::of, first, seed -> seed - first < count, threads, () -> print(runs.summary()));
         print(runs.table());
         print(runs.summary());
-        print(runs.passed() ? "All checks passed." : runs.failureReport());
-        return runs.passed() ? 0 : 1;
+        RecipeRun failed = runs.failed();
+        print(failed == null ? "All checks passed." : failed.failureReport());
+        return failed == null ? 0 : 1;
     }
 
     private void require(boolean condition, String message) {

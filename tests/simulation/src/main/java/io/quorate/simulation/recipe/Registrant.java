@@ -2,6 +2,7 @@ package io.quorate.simulation.recipe;
 
 import io.quorate.protocol.txn.Txn;
 import io.quorate.recipe.Presence;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.tree.Znode;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ final class Registrant {
         if (znode != null) {
             committed.add(Truth.text(znode.data()));
         } else if (!hasLeft && client.hasHad(commit.session()) && !(commit.txn().txn() instanceof Txn.CloseSession)) {
-            throw new InvariantViolation("R-VIEW-GAP", "%s has deleted %s without unregistering", client.process, path);
+            throw Guarantee.R_VIEW_GAP.violation("%s has deleted %s without unregistering", client.process, path);
         }
     }
 
@@ -98,7 +99,7 @@ final class Registrant {
         if (presence != null && presence.result().isDone()) {
             Application.resultOf("the registration " + data, presence.result());
             if (!committed.contains(data)) {
-                throw new InvariantViolation("R-REGISTERED", "'%s' is acknowledged, but %s never had it", data, path);
+                throw Guarantee.R_REGISTERED.violation("'%s' is acknowledged, but %s never had it", data, path);
             }
         }
         if (tentative != null || !client.hasCaughtUpWith(path)) {
@@ -107,7 +108,7 @@ final class Registrant {
         Znode znode = stage.truth.tree().find(path);
         if (presence == null) {
             if (znode != null && znode.owner().equals(client.sessionId())) {
-                throw new InvariantViolation("R-ORPHAN", "%s has unregistered, but %s exists", client.process, path);
+                throw Guarantee.R_ORPHAN.violation("%s has unregistered, but %s exists", client.process, path);
             }
         } else if (presence.result().isDone() && znode != null && !client.hasHad(znode.owner())) {
             if (!hasWaited) {
@@ -121,8 +122,7 @@ final class Registrant {
 
     InvariantViolation missing() {
         Znode znode = stage.truth.tree().find(path);
-        return new InvariantViolation(
-                "R-REGISTERED",
+        return Guarantee.R_REGISTERED.violation(
                 "'%s' is registered in session %s, but %s %s",
                 data,
                 client.sessionId(),

@@ -6,7 +6,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Applied;
@@ -84,8 +84,7 @@ final class Truth implements SimulationListener {
                 && server.status().serving()) {
             advanceTo(server.tree().zxid());
             if (!tree.digest().equals(server.tree().digest())) {
-                throw new InvariantViolation(
-                        "I-STATE", "server %s has %s, expected %s", server.id(), server.tree(), tree);
+                throw Guarantee.I_STATE.violation("server %s has %s, expected %s", server.id(), server.tree(), tree);
             }
         }
     }
@@ -95,7 +94,7 @@ final class Truth implements SimulationListener {
         for (Zxid at = zxid; !at.equals(tree.zxid()); ) {
             Proposal proposal = proposals.get(at);
             if (proposal == null) {
-                throw new InvariantViolation("I-PREFIX", "%s is served, but does not follow %s", zxid, tree.zxid());
+                throw Guarantee.I_PREFIX.violation("%s is served, but does not follow %s", zxid, tree.zxid());
             }
             txns.push(proposal.txn());
             at = proposal.previous();

@@ -5,6 +5,9 @@ import java.util.TreeMap;
 
 /// Event counters, sorted by name.
 public final class Counters {
+    public static final String CHECKED_REPLIES = "replies checked";
+    public static final String COMMITTED_TXNS = "txns committed";
+
     private final SortedMap<String, Long> counts = new TreeMap<>();
 
     public void count(String what) {

@@ -4,16 +4,14 @@ package io.quorate.simulation.report;
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final String invariant;
+    private final Guarantee invariant;
 
-    /// @param invariant the name of the invariant, such as `I-DURABLE`
-    /// @param what a format string that describes the violation
-    public InvariantViolation(String invariant, String what, Object... values) {
-        super(invariant + ": " + what.formatted(values));
+    InvariantViolation(Guarantee invariant, String what) {
+        super(invariant + ": " + what);
         this.invariant = invariant;
     }
 
-    public String invariant() {
+    public Guarantee invariant() {
         return invariant;
     }
 }

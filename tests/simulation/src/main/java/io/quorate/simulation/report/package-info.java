@@ -1,4 +1,4 @@
-/// What all parts of the simulation report: event counters and invariant violations.
+/// What all parts of the simulation report: event counters, invariant violations and the results of runs.
 @NullMarked
 package io.quorate.simulation.report;
 

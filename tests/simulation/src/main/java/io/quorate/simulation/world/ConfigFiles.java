@@ -4,7 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.DynamicFiles;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.disk.MembershipFiles;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.Disk;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.zab.quorum.Configurations;
@@ -74,11 +74,8 @@ final class ConfigFiles {
         try {
             return DynamicFiles.read(FILE, this::find);
         } catch (InvalidConfigException e) {
-            throw new InvariantViolation(
-                    "I-CONFIG-FILE",
-                    "server %s cannot read its own configuration: %s",
-                    self,
-                    String.valueOf(e.getMessage()));
+            throw Guarantee.I_CONFIG_FILE.violation(
+                    "server %s cannot read its own configuration: %s", self, String.valueOf(e.getMessage()));
         }
     }
 

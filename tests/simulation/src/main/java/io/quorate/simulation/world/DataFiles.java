@@ -1,7 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,12 +109,8 @@ final class DataFiles {
         contents.forEach((file, content) -> {
             boolean holdsHistory = isLog(file) || name(file).startsWith(SNAPSHOT);
             if (holdsHistory && !now.has(content)) {
-                throw new InvariantViolation(
-                        "I-SET-ASIDE",
-                        "server %s has not kept %s, and has only %s",
-                        server,
-                        file,
-                        now.contents.keySet());
+                throw Guarantee.I_SET_ASIDE.violation(
+                        "server %s has not kept %s, and has only %s", server, file, now.contents.keySet());
             }
         });
     }

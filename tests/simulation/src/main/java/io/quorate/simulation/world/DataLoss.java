@@ -6,7 +6,7 @@ import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.BitFlip;
 import io.quorate.storage.memory.FaultyDisk;
 import java.nio.file.Path;
@@ -296,11 +296,8 @@ public final class DataLoss {
             if (world.config().isVoter(machine.id())
                     && !withData.contains(machine.id())
                     && machine.diskState().waitsWithUnusableFiles()) {
-                throw new InvariantViolation(
-                        "I-REJOIN",
-                        "server %s is damaged and still waits, although only %s have data",
-                        machine.id(),
-                        withData);
+                throw Guarantee.I_REJOIN.violation(
+                        "server %s is damaged and still waits, although only %s have data", machine.id(), withData);
             }
         }
     }

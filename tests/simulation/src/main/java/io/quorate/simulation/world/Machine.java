@@ -5,7 +5,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.memory.FaultyDisk;
@@ -262,7 +262,7 @@ public final class Machine implements ServerView {
         diskState.onStarted();
         if (recovered.rejoin() == Rejoin.DAMAGED) {
             if (!diskState.wasEverDamaged()) {
-                throw new InvariantViolation("I-RECOVERY", "server %s takes its intact disk for damaged", id);
+                throw Guarantee.I_RECOVERY.violation("server %s takes its intact disk for damaged", id);
             }
             diskState.onUnusable(this);
             world.listeners().damaged(this, "the server finds its files unusable");
@@ -353,11 +353,8 @@ public final class Machine implements ServerView {
 
     private void refused(StorageFailure failure) {
         if (!diskState.wasEverDamaged() && !diskErrors) {
-            throw new InvariantViolation(
-                    "I-RECOVERY",
-                    "server %s cannot start from its own disk: %s",
-                    id,
-                    String.valueOf(failure.getMessage()));
+            throw Guarantee.I_RECOVERY.violation(
+                    "server %s cannot start from its own disk: %s", id, String.valueOf(failure.getMessage()));
         }
         diskState.onRefused();
         refusal = failure;

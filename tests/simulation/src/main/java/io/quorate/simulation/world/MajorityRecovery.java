@@ -3,7 +3,7 @@ package io.quorate.simulation.world;
 import io.quorate.model.Zxid;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.Survivor;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
@@ -136,12 +136,9 @@ public final class MajorityRecovery {
 
     private static void checkIsAbove(Zxid start, Candidate other) {
         if (start.epoch() <= other.highestEpoch()) {
-            throw new InvariantViolation(
-                    "I-RECOVERED",
+            throw Guarantee.I_RECOVERED.violation(
                     "the recovered history begins at %s, but server %s has reached epoch %s",
-                    start,
-                    other.machine().id(),
-                    other.highestEpoch());
+                    start, other.machine().id(), other.highestEpoch());
         }
     }
 }

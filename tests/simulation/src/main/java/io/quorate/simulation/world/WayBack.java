@@ -2,6 +2,7 @@ package io.quorate.simulation.world;
 
 import io.quorate.model.Zxid;
 import io.quorate.runtime.disk.StorageWork;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
@@ -135,8 +136,8 @@ final class WayBack {
         Zxid own = StorageWork.recover(directory).tree().zxid();
         // What stays for ZooKeeper's sake must be gone before the log continues.
         if (isInstalled && !LogFile.in(files, LOGS).isEmpty()) {
-            throw new InvariantViolation(
-                    "I-LOG-CONTIGUOUS", "server %s keeps a log that the snapshot at %s replaces", machine.id(), last);
+            throw Guarantee.I_LOG_CONTIGUOUS.violation(
+                    "server %s keeps a log that the snapshot at %s replaces", machine.id(), last);
         }
         // A rejoining server has given up its history.
         if (directory.rejoinMarker() == RejoinMarker.NONE && !own.equals(last)) {
@@ -145,7 +146,7 @@ final class WayBack {
     }
 
     private InvariantViolation violation(String what, Object... values) {
-        return new InvariantViolation(
-                "I-WAY-BACK", "on the files of server %s, ZooKeeper %s", machine.id(), what.formatted(values));
+        return Guarantee.I_WAY_BACK.violation(
+                "on the files of server %s, ZooKeeper %s", machine.id(), what.formatted(values));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.simulation.zookeeper;
 
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import java.util.List;
 
@@ -41,7 +41,7 @@ record ModelLimits(int maxDepth) {
     /// @throws InvariantViolation if the txn would crash a ZooKeeper server
     void apply(Txn txn) {
         if (!survives(txn)) {
-            throw new InvariantViolation("I-ZOOKEEPER", "a ZooKeeper server applies %s, which crashes it", txn);
+            throw Guarantee.I_ZOOKEEPER.violation("a ZooKeeper server applies %s, which crashes it", txn);
         }
     }
 
@@ -49,12 +49,9 @@ record ModelLimits(int maxDepth) {
     void load(Tree tree) {
         tree.znodes().forEachRemaining(znode -> {
             if (!survives(znode.path())) {
-                throw new InvariantViolation(
-                        "I-ZOOKEEPER",
+                throw Guarantee.I_ZOOKEEPER.violation(
                         "a ZooKeeper server crashes loading the tree at %s, as %s is more than %d levels deep",
-                        tree.zxid(),
-                        znode.path(),
-                        maxDepth);
+                        tree.zxid(), znode.path(), maxDepth);
             }
         });
     }

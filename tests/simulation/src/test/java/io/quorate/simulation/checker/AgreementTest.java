@@ -16,6 +16,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -50,36 +51,36 @@ class AgreementTest {
     @Test
     void aLeaderGivesAZxidOnce() {
         LoggedTxn txn = ensemble.propose(1, 1);
-        assertViolates("I-ZXID-UNIQUE", () -> ensemble.emit(LEADER, new Effect.Append(txn)));
+        assertViolates(Guarantee.I_ZXID_UNIQUE, () -> ensemble.emit(LEADER, new Effect.Append(txn)));
     }
 
     @Test
     void aLeaderLeavesNoZxidOut() {
-        assertViolates("I-ZXID-UNIQUE", () -> ensemble.propose(1, 2));
+        assertViolates(Guarantee.I_ZXID_UNIQUE, () -> ensemble.propose(1, 2));
     }
 
     @Test
     void aLeaderProposesInItsOwnEpoch() {
-        assertViolates("I-ZXID-UNIQUE", () -> ensemble.propose(2, 1));
+        assertViolates(Guarantee.I_ZXID_UNIQUE, () -> ensemble.propose(2, 1));
     }
 
     @Test
     void aFollowerLogsNothingThatWasNotProposed() {
-        assertViolates("I-INTEGRITY", () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
     }
 
     @Test
     void aFollowerLogsWhatWasProposedToTheLastByte() {
         LoggedTxn other = ensemble.txn(1, 1, "/other");
         ensemble.propose(1, 1);
-        assertViolates("I-INTEGRITY", () -> ensemble.emit(ONE, new Effect.Append(other)));
+        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE, new Effect.Append(other)));
     }
 
     @Test
     void aFollowerLeavesNothingOutOfItsLog() {
         ensemble.propose(1, 1);
         LoggedTxn second = ensemble.propose(1, 2);
-        assertViolates("I-LOG-CONTIGUOUS", () -> ensemble.emit(ONE, new Effect.Append(second)));
+        assertViolates(Guarantee.I_LOG_CONTIGUOUS, () -> ensemble.emit(ONE, new Effect.Append(second)));
     }
 
     @Test
@@ -94,7 +95,7 @@ class AgreementTest {
         ensemble.adopt(TWO, 2);
         ensemble.establish(LEADER);
         LoggedTxn next = ensemble.propose(2, 1);
-        assertViolates("I-PREFIX", () -> ensemble.emit(ONE, new Effect.Append(next)));
+        assertViolates(Guarantee.I_PREFIX, () -> ensemble.emit(ONE, new Effect.Append(next)));
     }
 
     // ---- commits
@@ -105,7 +106,7 @@ class AgreementTest {
         ensemble.flush(LEADER, txn);
         ensemble.receiveProposal(ONE, txn);
         assertViolates(
-                "I-QUORUM-COMMIT",
+                Guarantee.I_QUORUM_COMMIT,
                 () -> ensemble.emit(LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.Commit(txn.zxid()))));
     }
 
@@ -114,7 +115,7 @@ class AgreementTest {
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.flush(LEADER, txn);
         ensemble.apply(LEADER, txn);
-        assertViolates("I-QUORUM-COMMIT", () -> ensemble.emit(LEADER));
+        assertViolates(Guarantee.I_QUORUM_COMMIT, () -> ensemble.emit(LEADER));
     }
 
     @Test
@@ -140,7 +141,7 @@ class AgreementTest {
         commits.commit(alone, committed);
         TxnHistory other = beginning.append(ensemble.txn(2, 1, "/b"), 0);
         alone.disk().restarted(other, 2, 2);
-        assertViolates("I-PREFIX", () -> commits.commit(alone, other));
+        assertViolates(Guarantee.I_PREFIX, () -> commits.commit(alone, other));
     }
 
     // ---- trees
@@ -150,7 +151,7 @@ class AgreementTest {
         Tree before = ensemble.tree(ONE);
         ensemble.write(1, 1);
         ensemble.setTree(ONE, before);
-        assertViolates("I-GLOBAL-PRIMARY", () -> ensemble.emit(ONE));
+        assertViolates(Guarantee.I_GLOBAL_PRIMARY, () -> ensemble.emit(ONE));
     }
 
     @Test
@@ -159,7 +160,7 @@ class AgreementTest {
         Tree before = ensemble.tree(ONE);
         ensemble.write(1, 2);
         ensemble.setTree(ONE, before);
-        assertViolates("I-TOTAL-ORDER", () -> ensemble.emit(ONE));
+        assertViolates(Guarantee.I_TOTAL_ORDER, () -> ensemble.emit(ONE));
     }
 
     @Test
@@ -170,7 +171,7 @@ class AgreementTest {
         ensemble.commit(txn);
         LoggedTxn other = ensemble.txn(1, 1, "/other");
         ensemble.apply(ONE, other);
-        assertViolates("I-PREFIX", () -> ensemble.emit(ONE));
+        assertViolates(Guarantee.I_PREFIX, () -> ensemble.emit(ONE));
     }
 
     @Test
@@ -186,7 +187,7 @@ class AgreementTest {
     @Test
     void aTreeHoldsNothingThatWasNotProposed() {
         ensemble.apply(ONE, ensemble.txn(1, 1, "/a"));
-        assertViolates("I-INTEGRITY", () -> ensemble.emit(ONE));
+        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE));
     }
 
     @Test
@@ -195,7 +196,7 @@ class AgreementTest {
         ensemble.apply(LEADER, txn);
         Tree tree = ensemble.tree(LEADER);
         ensemble.setTree(LEADER, Tree.initial());
-        assertViolates("I-SNAPSHOT", () -> ensemble.emit(LEADER, new Effect.TakeSnapshot(tree)));
+        assertViolates(Guarantee.I_SNAPSHOT, () -> ensemble.emit(LEADER, new Effect.TakeSnapshot(tree)));
     }
 
     // ---- reconfiguration
@@ -209,7 +210,7 @@ class AgreementTest {
         var toOne = new Effect.SendToPeer(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), ONE));
         var toTwo = new Effect.SendToPeer(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), TWO));
         ensemble.emit(LEADER, toOne);
-        assertViolates("I-CONFIG-HANDOVER", () -> ensemble.emit(LEADER, toTwo));
+        assertViolates(Guarantee.I_CONFIG_HANDOVER, () -> ensemble.emit(LEADER, toTwo));
     }
 
     /// The follower lost its link before it could acknowledge the reconfiguration, and has it when it rejoins.
@@ -250,7 +251,7 @@ class AgreementTest {
         ensemble.emit(
                 LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), LEADER)));
         assertViolates(
-                "I-CONFIG-LEADER",
+                Guarantee.I_CONFIG_LEADER,
                 () -> ensemble.emit(LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.Commit(next.zxid()))));
     }
 
@@ -267,11 +268,11 @@ class AgreementTest {
         AppliedSequence sequence = server.sequence();
         sequence.begin(Zxid.of(1, 5));
         sequence.add(server, Zxid.of(1, 6));
-        assertViolates("I-LOCAL-PRIMARY", () -> sequence.add(server, Zxid.of(1, 8)));
-        assertViolates("I-LOCAL-PRIMARY", () -> sequence.add(server, Zxid.of(2, 2)));
-        assertViolates("I-TOTAL-ORDER", () -> sequence.add(server, Zxid.of(1, 6)));
+        assertViolates(Guarantee.I_LOCAL_PRIMARY, () -> sequence.add(server, Zxid.of(1, 8)));
+        assertViolates(Guarantee.I_LOCAL_PRIMARY, () -> sequence.add(server, Zxid.of(2, 2)));
+        assertViolates(Guarantee.I_TOTAL_ORDER, () -> sequence.add(server, Zxid.of(1, 6)));
         sequence.add(server, Zxid.of(2, 1));
-        assertViolates("I-GLOBAL-PRIMARY", () -> sequence.add(server, Zxid.of(1, 7)));
+        assertViolates(Guarantee.I_GLOBAL_PRIMARY, () -> sequence.add(server, Zxid.of(1, 7)));
     }
 
     @Test
@@ -283,7 +284,7 @@ class AgreementTest {
         one.sequence().add(one, Zxid.of(1, 1));
         AppliedChecker.checkAgreement(one, List.of(one, two));
         two.sequence().add(two, Zxid.of(2, 1));
-        assertViolates("I-AGREEMENT", () -> AppliedChecker.checkAgreement(one, List.of(one, two)));
+        assertViolates(Guarantee.I_AGREEMENT, () -> AppliedChecker.checkAgreement(one, List.of(one, two)));
     }
 
     // ---- clients
@@ -291,12 +292,12 @@ class AgreementTest {
     @Test
     void clientsSeeOnlyWhatIsCommitted() {
         LoggedTxn txn = ensemble.propose(1, 1);
-        assertViolates("I-ACKED", () -> ensemble.emit(LEADER, Replies.ok(txn.zxid())));
+        assertViolates(Guarantee.I_ACKED, () -> ensemble.emit(LEADER, Replies.ok(txn.zxid())));
     }
 
     @Test
     void clientsGetOnlySessionsThatExist() {
-        assertViolates("I-ACKED", () -> ensemble.emit(LEADER, Replies.connectResponse(Txns.SESSION)));
+        assertViolates(Guarantee.I_ACKED, () -> ensemble.emit(LEADER, Replies.connectResponse(Txns.SESSION)));
     }
 
     @Test
@@ -305,7 +306,7 @@ class AgreementTest {
         ensemble.sleep(ScriptedEnsemble.SYNC_LIMIT_TICKS);
         ensemble.emit(ONE, Replies.ok(Zxid.of(1, 1)));
         ensemble.sleep(1);
-        assertViolates("I-STALE-BOUND", () -> ensemble.emit(ONE, Replies.ok(Zxid.of(1, 1))));
+        assertViolates(Guarantee.I_STALE_BOUND, () -> ensemble.emit(ONE, Replies.ok(Zxid.of(1, 1))));
     }
 
     @Test
@@ -316,7 +317,7 @@ class AgreementTest {
             ensemble.emit(LEADER, Replies.ok(Zxid.of(1, 1)));
         }
         ensemble.sleep(1);
-        assertViolates("I-STALE-BOUND", () -> ensemble.emit(LEADER, Replies.ok(Zxid.of(1, 1))));
+        assertViolates(Guarantee.I_STALE_BOUND, () -> ensemble.emit(LEADER, Replies.ok(Zxid.of(1, 1))));
     }
 
     @Test
@@ -337,25 +338,27 @@ class AgreementTest {
         ensemble.receiveProposal(ONE, first);
         ensemble.receiveProposal(ONE, second);
         assertViolates(
-                "I-MSG", () -> ensemble.step(ONE, new Event.FromLeader(UP, new PeerMessage.Commit(second.zxid()))));
+                Guarantee.I_MSG,
+                () -> ensemble.step(ONE, new Event.FromLeader(UP, new PeerMessage.Commit(second.zxid()))));
     }
 
     @Test
     void aProposalComesAfterItsPredecessor() {
         ensemble.propose(1, 1);
         LoggedTxn second = ensemble.propose(1, 2);
-        assertViolates("I-MSG", () -> ensemble.step(ONE, new Event.FromLeader(UP, new PeerMessage.Proposal(second))));
+        assertViolates(
+                Guarantee.I_MSG, () -> ensemble.step(ONE, new Event.FromLeader(UP, new PeerMessage.Proposal(second))));
     }
 
     @Test
     void upToDateIsSentOnce() {
-        assertViolates("I-MSG", () -> ensemble.sendToFollower(ONE, new PeerMessage.UpToDate()));
+        assertViolates(Guarantee.I_MSG, () -> ensemble.sendToFollower(ONE, new PeerMessage.UpToDate()));
     }
 
     @Test
     void onlyWhatWasSentIsAcknowledged() {
         assertViolates(
-                "I-MSG",
+                Guarantee.I_MSG,
                 () -> ensemble.step(LEADER, new Event.FromLearner(down(ONE), new PeerMessage.Ack(Zxid.of(1, 1)))));
     }
 
@@ -363,6 +366,7 @@ class AgreementTest {
     void aLearnerWithoutALinkSendsNothing() {
         ensemble.startElection();
         assertViolates(
-                "I-MSG", () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.of(1, 1)))));
+                Guarantee.I_MSG,
+                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.of(1, 1)))));
     }
 }

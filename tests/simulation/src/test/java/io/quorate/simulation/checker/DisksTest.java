@@ -13,6 +13,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,14 +30,14 @@ class DisksTest {
     @Test
     void aFollowerAcknowledgesOnlyWhatIsOnItsDisk() {
         LoggedTxn txn = proposeToOne(1);
-        assertViolates("I-DURABLE", () -> ensemble.sendToLeader(ONE, new PeerMessage.Ack(txn.zxid())));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.sendToLeader(ONE, new PeerMessage.Ack(txn.zxid())));
     }
 
     @Test
     void durableTxnsSurviveACrash() {
         LoggedTxn txn = ensemble.write(1, 1);
         ensemble.crash(ONE);
-        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, Tree.initial(), 1, 1));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.recover(ONE, Tree.initial(), 1, 1));
         assertThat(txn.zxid()).isEqualTo(ensemble.checker.lastCommitted());
     }
 
@@ -50,15 +51,15 @@ class DisksTest {
         ensemble.recover(ONE, replayed(first, second), 1, 1);
         assertThat(ensemble.counters.get("recovery including pending writes")).isEqualTo(1);
         ensemble.crash(ONE);
-        assertViolates("I-RECOVERY", () -> ensemble.recover(ONE, replayed(first, second, third), 1, 1));
-        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, replayed(first), 1, 1));
+        assertViolates(Guarantee.I_RECOVERY, () -> ensemble.recover(ONE, replayed(first, second, third), 1, 1));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.recover(ONE, replayed(first), 1, 1));
     }
 
     @Test
     void onlyProposedTxnsAreRecovered() {
         LoggedTxn strange = ensemble.txn(1, 1, "/a");
         ensemble.crash(ONE);
-        assertViolates("I-INTEGRITY", () -> ensemble.recover(ONE, replayed(strange), 1, 1));
+        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.recover(ONE, replayed(strange), 1, 1));
     }
 
     @Test
@@ -66,7 +67,7 @@ class DisksTest {
         LoggedTxn other = ensemble.txn(1, 1, "/other");
         ensemble.write(1, 1);
         ensemble.crash(ONE);
-        assertViolates("I-PREFIX", () -> ensemble.recover(ONE, replayed(other), 1, 1));
+        assertViolates(Guarantee.I_PREFIX, () -> ensemble.recover(ONE, replayed(other), 1, 1));
     }
 
     @Test
@@ -76,7 +77,7 @@ class DisksTest {
         LoggedTxn third = ensemble.write(1, 3);
         ensemble.crash(ONE);
         assertViolates(
-                "I-LOG-CONTIGUOUS",
+                Guarantee.I_LOG_CONTIGUOUS,
                 () -> ensemble.checker.started(
                         ONE, new Recovered(replayed(first, second, third), List.of(first, third), 1, 1, true)));
     }
@@ -84,7 +85,7 @@ class DisksTest {
     @Test
     void acceptedEpochSurvivesACrash() {
         ensemble.crash(ONE);
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.recover(ONE, Tree.initial(), 0, 0));
+        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.recover(ONE, Tree.initial(), 0, 0));
     }
 
     @Test
@@ -93,8 +94,8 @@ class DisksTest {
         ensemble.crash(ONE);
         ensemble.recover(ONE, Tree.initial(), 3, 1);
         ensemble.crash(ONE);
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.recover(ONE, Tree.initial(), 1, 1));
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.recover(ONE, Tree.initial(), 3, 2));
+        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.recover(ONE, Tree.initial(), 1, 1));
+        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.recover(ONE, Tree.initial(), 3, 2));
     }
 
     @Test
@@ -102,7 +103,8 @@ class DisksTest {
         LoggedTxn txn = ensemble.writeWithoutOne(1, 1);
         ensemble.emit(TWO, new Effect.TruncateLog(Tree.initial().zxid()));
         assertViolates(
-                "I-DURABLE", () -> ensemble.checker.stored(TWO, new Event.LogTruncated(Tree.initial(), List.of())));
+                Guarantee.I_DURABLE,
+                () -> ensemble.checker.stored(TWO, new Event.LogTruncated(Tree.initial(), List.of())));
         assertThat(txn.zxid()).isEqualTo(ensemble.checker.lastCommitted());
     }
 
@@ -127,7 +129,7 @@ class DisksTest {
         ensemble.checker.stored(ONE, new Event.LogTruncated(Tree.initial(), List.of()));
         assertThat(ensemble.counters.get("proposal dropped")).isEqualTo(1);
         ensemble.crash(ONE);
-        assertViolates("I-RECOVERY", () -> ensemble.recover(ONE, replayed(first), 1, 1));
+        assertViolates(Guarantee.I_RECOVERY, () -> ensemble.recover(ONE, replayed(first), 1, 1));
     }
 
     @Test
@@ -174,8 +176,8 @@ class DisksTest {
         ensemble.checker.stored(ONE, new Event.EpochsSaved(3, 1));
         ensemble.crash(ONE);
         ensemble.checker.damaged(ONE);
-        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, Tree.initial(), 3, 1));
-        assertViolates("I-DURABLE", () -> ensemble.recover(ONE, replayed(first, second), 2, 1));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.recover(ONE, Tree.initial(), 3, 1));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.recover(ONE, replayed(first, second), 2, 1));
         ensemble.recover(ONE, replayed(first), 3, 1);
     }
 

@@ -17,6 +17,7 @@ import io.quorate.protocol.peer.Vote;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.simulation.report.Guarantee;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -49,22 +50,22 @@ class EpochsTest {
         fresh.save(LEADER, 1, 1);
         fresh.emit(ONE, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         fresh.save(ONE, 1, 0);
-        assertViolates("I-ONE-LEADER", () -> fresh.save(ONE, 1, 1));
+        assertViolates(Guarantee.I_ONE_LEADER, () -> fresh.save(ONE, 1, 1));
     }
 
     @Test
     void aSecondLeaderOfAnEpochIsFoundWhenItIsEstablished() {
-        assertViolates("I-ONE-LEADER", () -> ensemble.establish(ONE));
+        assertViolates(Guarantee.I_ONE_LEADER, () -> ensemble.establish(ONE));
     }
 
     @Test
     void epochsOnDiskDoNotGoBack() {
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.save(ONE, 0, 0));
+        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.save(ONE, 0, 0));
     }
 
     @Test
     void theCurrentEpochIsAPromisedOne() {
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.save(ONE, 1, 2));
+        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.save(ONE, 1, 2));
     }
 
     @Test
@@ -74,7 +75,7 @@ class EpochsTest {
         fresh.acceptEpoch(LEADER, 1);
         fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000));
         assertViolates(
-                "I-EPOCH-PROMISE",
+                Guarantee.I_EPOCH_PROMISE,
                 () -> fresh.sendToLeader(ONE, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
     }
 
@@ -82,14 +83,15 @@ class EpochsTest {
     void aLeaderPromisesItsOwnEpochFirst() {
         ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(ONE);
-        assertViolates("I-EPOCH-PROMISE", () -> fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000)));
+        assertViolates(
+                Guarantee.I_EPOCH_PROMISE, () -> fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000)));
     }
 
     @Test
     void aVoteNamesTheEpochOnDisk() {
         ensemble.startElection();
         ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 1));
-        assertViolates("I-EPOCH-PROMISE", () -> ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 2)));
+        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 2)));
     }
 
     @Test
@@ -97,7 +99,7 @@ class EpochsTest {
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.receiveProposal(ONE, txn);
         ensemble.startElection();
-        assertViolates("I-NO-APPLY-AHEAD", () -> ensemble.emit(ONE, vote(ONE, txn.zxid(), 1)));
+        assertViolates(Guarantee.I_NO_APPLY_AHEAD, () -> ensemble.emit(ONE, vote(ONE, txn.zxid(), 1)));
     }
 
     @Test
@@ -107,7 +109,7 @@ class EpochsTest {
         fresh.acceptEpoch(LEADER, 1);
         fresh.acceptEpoch(ONE, 1);
         assertViolates(
-                "I-EPOCH-FENCE",
+                Guarantee.I_EPOCH_FENCE,
                 () -> fresh.emit(
                         ONE, new Effect.SendToPeer(UP, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)))));
     }
@@ -128,7 +130,8 @@ class EpochsTest {
         ensemble.acceptEpoch(LEADER, 2);
         ensemble.acceptEpoch(ONE, 2);
         assertViolates(
-                "I-EPOCH-FENCE", () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(txn.zxid()))));
+                Guarantee.I_EPOCH_FENCE,
+                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(txn.zxid()))));
     }
 
     @Test
@@ -139,7 +142,7 @@ class EpochsTest {
         fresh.acceptEpoch(ONE, 1);
         fresh.save(LEADER, 1, 1);
         fresh.save(LEADER, 2, 1);
-        assertViolates("I-EPOCH-FENCE", () -> fresh.establish(LEADER));
+        assertViolates(Guarantee.I_EPOCH_FENCE, () -> fresh.establish(LEADER));
     }
 
     private void withAStragglerInEpochTwo() {
@@ -157,14 +160,14 @@ class EpochsTest {
     void aFollowerAcknowledgesTheLeadersHistoryOnlyIfItHasIt() {
         withAStragglerInEpochTwo();
         assertViolates(
-                "I-INITIAL-HISTORY",
+                Guarantee.I_INITIAL_HISTORY,
                 () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(2)))));
     }
 
     @Test
     void aFollowerEntersAnEpochOnlyWithItsHistory() {
         withAStragglerInEpochTwo();
-        assertViolates("I-EPOCH-HISTORY", () -> ensemble.save(ONE, 2, 2));
+        assertViolates(Guarantee.I_EPOCH_HISTORY, () -> ensemble.save(ONE, 2, 2));
     }
 
     @Test
@@ -177,7 +180,7 @@ class EpochsTest {
         fresh.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         fresh.sendDiffAndNewLeader(ONE, 1);
         assertViolates(
-                "I-INITIAL-HISTORY",
+                Guarantee.I_INITIAL_HISTORY,
                 () -> fresh.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(1)))));
     }
 
@@ -186,14 +189,14 @@ class EpochsTest {
         LoggedTxn txn = ensemble.writeWithoutOne(1, 1);
         ensemble.emit(LEADER, Replies.ok(txn.zxid()));
         lead(ONE);
-        assertViolates("I-PRIMARY-INTEGRITY", () -> ensemble.establish(ONE));
+        assertViolates(Guarantee.I_PRIMARY_INTEGRITY, () -> ensemble.establish(ONE));
     }
 
     @Test
     void aLeaderThatLacksWhatIsCommittedIsFound() {
         ensemble.writeWithoutOne(1, 1);
         lead(ONE);
-        assertViolates("I-DURABLE", () -> ensemble.establish(ONE));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.establish(ONE));
     }
 
     /// A quorum's ACKs may reach a leader after that quorum has moved on to another leader.
@@ -212,7 +215,7 @@ class EpochsTest {
         ensemble.writeWithoutOne(1, 1);
         lead(ONE);
         nextEpochWithoutOne();
-        assertViolates("I-DURABLE", () -> ensemble.establish(ONE));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.establish(ONE));
     }
 
     /// The other two servers establish epoch 3 and commit a txn.
@@ -248,15 +251,15 @@ class EpochsTest {
         ensemble.startElection();
         ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         assertViolates(
-                "I-MSG",
+                Guarantee.I_MSG,
                 () -> ensemble.emit(
                         ONE, new Effect.SendToPeer(down(TWO), new PeerMessage.Proposal(ensemble.txn(1, 1, "/a")))));
-        assertViolates("I-INTEGRITY", () -> ensemble.emit(LEADER, new Effect.Append(ensemble.txn(1, 1, "/a"))));
-        assertViolates("I-INTEGRITY", () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(LEADER, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
     }
 
     @Test
     void anUnrequestedStorageResultIsFound() {
-        assertViolates("I-DURABLE", () -> ensemble.checker.stored(ONE, new Event.EpochsSaved(1, 1)));
+        assertViolates(Guarantee.I_DURABLE, () -> ensemble.checker.stored(ONE, new Event.EpochsSaved(1, 1)));
     }
 }

@@ -19,6 +19,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Recovered;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ class ExpiryCheckerTest {
         SessionId session = connected();
         leader.pass(CheckedServer.TIMEOUT_MILLIS - 20);
         addToNextTicks(new Effect.SessionExpired(session, CheckedServer.TIMEOUT_MILLIS));
-        assertViolates("I-SESSION-EXPIRY", () -> leader.pass(10));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> leader.pass(10));
     }
 
     @Test
@@ -69,7 +70,7 @@ class ExpiryCheckerTest {
         leader.ping(1);
         leader.pass(150);
         addToNextTicks(new Effect.SessionExpired(session, CheckedServer.TIMEOUT_MILLIS));
-        assertViolates("I-SESSION-EXPIRY", () -> leader.pass(10));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> leader.pass(10));
     }
 
     @Test
@@ -77,7 +78,7 @@ class ExpiryCheckerTest {
         SessionId session = connected();
         LoggedTxn txn = leader.nextTxn(session, Txns.end());
         addToNextTicks(new Effect.Append(txn));
-        assertViolates("I-SESSION-EXPIRY", () -> leader.pass(10));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> leader.pass(10));
     }
 
     @Test
@@ -85,7 +86,7 @@ class ExpiryCheckerTest {
         SessionId session = connected();
         leader.pass(CheckedServer.TIMEOUT_MILLIS + 2 * CheckedServer.TICK_MILLIS);
         addToNextTicks(new Effect.SessionExpired(session, CheckedServer.TIMEOUT_MILLIS));
-        assertViolates("I-SESSION-EXPIRY", () -> leader.pass(10));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> leader.pass(10));
     }
 
     @Test
@@ -96,7 +97,7 @@ class ExpiryCheckerTest {
                 new ConnectResponse(CheckedServer.TIMEOUT_MILLIS, session, session.password(), true, false);
         leader.shownEffects =
                 _ -> List.of(new Effect.SendToClient(new ConnectionId(2), new ServerMessage.Handshake(welcome)));
-        assertViolates("I-SESSION-LIFE", () -> leader.resume(2, session));
+        assertViolates(Guarantee.I_SESSION_LIFE, () -> leader.resume(2, session));
         Event.FromLearner asks =
                 new Event.FromLearner(new LinkId(5), new PeerMessage.Revalidate(session, CheckedServer.TIMEOUT_MILLIS));
         leader.shownEffects = UnaryOperator.identity();
@@ -107,7 +108,7 @@ class ExpiryCheckerTest {
     void onlyALeaderEndsSessions() {
         CheckedServer looking = CheckedServer.started(3);
         Effect end = new Effect.SessionExpired(Txns.SESSION, CheckedServer.TIMEOUT_MILLIS);
-        assertViolates("I-SESSION-EXPIRY", () -> looking.checker.stepped(looking, ANY, List.of(end)));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> looking.checker.stepped(looking, ANY, List.of(end)));
     }
 
     @Test
@@ -120,7 +121,7 @@ class ExpiryCheckerTest {
         newLeader.start(recovered);
         newLeader.pass(CheckedServer.TIMEOUT_MILLIS - 20);
         newLeader.shownEffects = _ -> List.of(new Effect.SessionExpired(Txns.SESSION, CheckedServer.TIMEOUT_MILLIS));
-        assertViolates("I-SESSION-EXPIRY", () -> newLeader.pass(10));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> newLeader.pass(10));
     }
 
     @Test
@@ -132,7 +133,7 @@ class ExpiryCheckerTest {
         Tree tree = leader.tree();
         leader.showTree(tree);
         leader.pass(CheckedServer.TIMEOUT_MILLIS + 5 * CheckedServer.TICK_MILLIS);
-        assertViolates("I-SESSION-EXPIRY", () -> leader.checker.ended(List.of(leader)));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> leader.checker.ended(List.of(leader)));
     }
 
     // ---- followers
@@ -189,7 +190,7 @@ class ExpiryCheckerTest {
         follower.shownEffects = _ -> List.of(new Effect.SendToPeer(
                 link, new PeerMessage.LearnerPing(Zxid.startOf(1), Map.of(new SessionId(5), 400))));
         assertViolates(
-                "I-SESSION-EXPIRY",
+                Guarantee.I_SESSION_EXPIRY,
                 () -> follower.step(new Event.FromLeader(link, new PeerMessage.LeaderPing(Zxid.startOf(1)))));
     }
 
@@ -198,7 +199,7 @@ class ExpiryCheckerTest {
         CheckedServer follower = followerWithAClient();
         follower.shownEffects = _ -> List.of();
         Event ping = new Event.FromLeader(link, new PeerMessage.LeaderPing(Zxid.startOf(1)));
-        assertViolates("I-SESSION-EXPIRY", () -> follower.step(ping));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> follower.step(ping));
     }
 
     @Test
@@ -206,7 +207,7 @@ class ExpiryCheckerTest {
         Effect begun = new Effect.SendToPeer(new LinkId(5), new PeerMessage.UpToDate());
         leader.checker.stepped(leader, ANY, List.of(begun));
         leader.pass(CheckedServer.TICK_MILLIS);
-        assertViolates("I-SESSION-EXPIRY", () -> leader.pass(20));
+        assertViolates(Guarantee.I_SESSION_EXPIRY, () -> leader.pass(20));
     }
 
     @Test

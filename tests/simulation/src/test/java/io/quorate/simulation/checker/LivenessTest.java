@@ -9,6 +9,7 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Status;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
@@ -44,14 +45,14 @@ class LivenessTest {
     void anUndamagedServerMustBeUp() {
         ensemble.crash(ONE);
         List<View> views = List.of(new View(ONE, false), new View(TWO, true), new View(LEADER, true));
-        assertViolates("I-LIVENESS", () -> ensemble.checker.ended(views));
+        assertViolates(Guarantee.I_LIVENESS, () -> ensemble.checker.ended(views));
     }
 
     @Test
     void thereIsALeaderAtTheEnd() {
         ensemble.startElection();
         List<View> views = List.of(new View(ONE, true), new View(TWO, true), new View(LEADER, true));
-        assertViolates("I-LIVENESS", () -> ensemble.checker.ended(views));
+        assertViolates(Guarantee.I_LIVENESS, () -> ensemble.checker.ended(views));
     }
 
     @Test
@@ -62,6 +63,6 @@ class LivenessTest {
         ensemble.save(ONE, 2, 2);
         ensemble.establish(ONE);
         List<View> views = List.of(new View(ONE, true), new View(TWO, true), new View(LEADER, true));
-        assertViolates("I-LIVENESS", () -> ensemble.checker.ended(views));
+        assertViolates(Guarantee.I_LIVENESS, () -> ensemble.checker.ended(views));
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class RemovalCheckerTest {
 
     @Test
     void aTtlZnodeStaysUntilItExpires() {
-        assertViolates("I-REMOVAL", () -> remove(OpCode.CREATE_TTL, 500, 1500));
+        assertViolates(Guarantee.I_REMOVAL, () -> remove(OpCode.CREATE_TTL, 500, 1500));
         assertThatCode(() -> remove(OpCode.CREATE_TTL, 500, 1501)).doesNotThrowAnyException();
     }
 

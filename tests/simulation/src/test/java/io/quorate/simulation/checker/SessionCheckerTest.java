@@ -14,6 +14,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -32,20 +33,21 @@ class SessionCheckerTest {
     @Test
     void aSessionBeginsOnlyOnce() {
         commit(Txns.begin());
-        assertViolates("I-SESSION-ID", () -> commit(Txns.begin()));
+        assertViolates(Guarantee.I_SESSION_ID, () -> commit(Txns.begin()));
     }
 
     @Test
     void anIdIsNotGivenAgainAfterItsSessionIsOver() {
         commit(Txns.begin());
         commit(Txns.end());
-        assertViolates("I-SESSION-ID", () -> commit(Txns.begin()));
+        assertViolates(Guarantee.I_SESSION_ID, () -> commit(Txns.begin()));
     }
 
     @Test
     void reservedIdsAreNotUsed() {
-        assertViolates("I-SESSION-ID", () -> checker.commit(txns.next(SessionId.NONE, Txns.begin())));
-        assertViolates("I-SESSION-ID", () -> checker.commit(txns.next(new SessionId(Long.MIN_VALUE), Txns.begin())));
+        assertViolates(Guarantee.I_SESSION_ID, () -> checker.commit(txns.next(SessionId.NONE, Txns.begin())));
+        assertViolates(
+                Guarantee.I_SESSION_ID, () -> checker.commit(txns.next(new SessionId(Long.MIN_VALUE), Txns.begin())));
     }
 
     @Test
@@ -55,53 +57,54 @@ class SessionCheckerTest {
         LoggedTxn second = txns.next(Txns.begin());
         Event any = new Event.ClientDisconnected(new ConnectionId(1));
         server.checker.stepped(server, any, List.of(new Effect.Append(first)));
-        assertViolates("I-SESSION-ID", () -> server.checker.stepped(server, any, List.of(new Effect.Append(second))));
+        assertViolates(
+                Guarantee.I_SESSION_ID, () -> server.checker.stepped(server, any, List.of(new Effect.Append(second))));
     }
 
     @Test
     void nothingIsDoneByASessionThatNoTxnHasBegun() {
-        assertViolates("I-SESSION-LIFE", () -> commit(Txns.create("/a", 1)));
+        assertViolates(Guarantee.I_SESSION_LIFE, () -> commit(Txns.create("/a", 1)));
     }
 
     @Test
     void nothingIsDoneByASessionThatIsOver() {
         commit(Txns.begin());
         commit(Txns.end());
-        assertViolates("I-SESSION-LIFE", () -> commit(Txns.create("/a", 1)));
+        assertViolates(Guarantee.I_SESSION_LIFE, () -> commit(Txns.create("/a", 1)));
     }
 
     @Test
     void aSessionEndsOnlyOnce() {
         commit(Txns.begin());
         commit(Txns.end());
-        assertViolates("I-SESSION-LIFE", () -> commit(Txns.end()));
+        assertViolates(Guarantee.I_SESSION_LIFE, () -> commit(Txns.end()));
     }
 
     @Test
     void anEphemeralNeedsALiveSession() {
         commit(Txns.begin());
         commit(Txns.end());
-        assertViolates("I-EPHEMERAL", () -> commit(Txns.ephemeral("/e", 1)));
+        assertViolates(Guarantee.I_EPHEMERAL, () -> commit(Txns.ephemeral("/e", 1)));
     }
 
     @Test
     void aLocalSessionIsUpgradedBeforeItsEphemeralCreate() {
         commit(new Txn.Failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION));
-        assertViolates("I-LOCAL", () -> commit(Txns.begin()));
+        assertViolates(Guarantee.I_LOCAL, () -> commit(Txns.begin()));
     }
 
     @Test
     void closeSessionDeletesOnlyItsOwnEphemerals() {
         commit(Txns.begin());
         commit(Txns.create("/a", 1));
-        assertViolates("I-EPHEMERAL", () -> commit(Txns.end("/a")));
+        assertViolates(Guarantee.I_EPHEMERAL, () -> commit(Txns.end("/a")));
     }
 
     @Test
     void ephemeralsHaveNoChildren() {
         commit(Txns.begin());
         commit(Txns.ephemeral("/e", 1));
-        assertViolates("I-EPHEMERAL-EXCLUSIVE", () -> commit(Txns.create("/e/a", 1)));
+        assertViolates(Guarantee.I_EPHEMERAL_EXCLUSIVE, () -> commit(Txns.create("/e/a", 1)));
     }
 
     @Test
@@ -117,7 +120,7 @@ class SessionCheckerTest {
         server.start(new Recovered(before, List.of(), 1, 1, true));
         server.checker.commit(end);
         server.showTree(wrong);
-        assertViolates("I-EPHEMERAL", () -> server.pass(10));
+        assertViolates(Guarantee.I_EPHEMERAL, () -> server.pass(10));
     }
 
     @Test
@@ -133,13 +136,13 @@ class SessionCheckerTest {
                                         CheckedServer.TIMEOUT_MILLIS, first, first.password(), true, false)))
                         : effect)
                 .toList();
-        assertViolates("I-SESSION-ID", () -> server.connect(2));
+        assertViolates(Guarantee.I_SESSION_ID, () -> server.connect(2));
     }
 
     @Test
     void aSessionIsGrantedOnlyAfterItsCommit() {
         CheckedServer server = CheckedServer.alone();
         server.reportsCommits = false;
-        assertViolates("I-SESSION-LIFE", () -> server.connect(1));
+        assertViolates(Guarantee.I_SESSION_LIFE, () -> server.connect(1));
     }
 }

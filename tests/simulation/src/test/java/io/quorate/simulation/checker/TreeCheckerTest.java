@@ -19,6 +19,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Recovered;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.util.List;
@@ -53,7 +54,7 @@ class TreeCheckerTest {
         CheckedServer server = with(replayed(first, second), List.of(), all);
         Tree wrong = replayed(first, second, other(third, Txns.setData("/a", 2)));
         server.showTree(wrong);
-        assertViolates("I-STATE", () -> server.checker.stepped(server, ANY, List.of()));
+        assertViolates(Guarantee.I_STATE, () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     @Test
@@ -62,7 +63,7 @@ class TreeCheckerTest {
         Txn.Create closed = new Txn.Create(OpCode.CREATE, "/a", new byte[] {1}, Acl.READ_ONLY, false, 1, 0);
         server.showTree(replayed(first, other(second, closed), third));
         server.checker.stepped(server, ANY, List.of());
-        assertViolates("I-STATE", () -> server.checker.ended(List.of(server)));
+        assertViolates(Guarantee.I_STATE, () -> server.checker.ended(List.of(server)));
     }
 
     @Test
@@ -70,14 +71,14 @@ class TreeCheckerTest {
         CheckedServer server = with(replayed(), List.of(), all);
         server.showTree(replayed(other(first, new Txn.CreateSession(1)), second, third));
         server.checker.stepped(server, ANY, List.of());
-        assertViolates("I-STATE", () -> server.checker.ended(List.of(server)));
+        assertViolates(Guarantee.I_STATE, () -> server.checker.ended(List.of(server)));
     }
 
     @Test
     void aTreeAtATxnThatNobodyProposedIsFound() {
         CheckedServer server = with(replayed(first, second), List.of(), all.subList(0, 2));
         server.showTree(txns.tree());
-        assertViolates("I-STATE", () -> server.checker.stepped(server, ANY, List.of()));
+        assertViolates(Guarantee.I_STATE, () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     @Test
@@ -85,7 +86,7 @@ class TreeCheckerTest {
         CheckedServer server = CheckedServer.alone();
         server.connect(1);
         server.reportsCommits = false;
-        assertViolates("I-STATE", () -> server.create(1, "/a", 0));
+        assertViolates(Guarantee.I_STATE, () -> server.create(1, "/a", 0));
     }
 
     @Test
@@ -95,7 +96,7 @@ class TreeCheckerTest {
         server.showTree(txns.tree());
         assertThatCode(() -> server.checker.stepped(server, ANY, List.of())).doesNotThrowAnyException();
         server.showTree(replayed(first, other(second, Txns.create("/b", 1)), third));
-        assertViolates("I-STATE", () -> server.checker.stepped(server, ANY, List.of()));
+        assertViolates(Guarantee.I_STATE, () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     @Test
@@ -103,7 +104,7 @@ class TreeCheckerTest {
         CheckedServer server = CheckedServer.alone();
         server.connect(1);
         server.shownCommit = txn -> TxnCodec.toLogged(txn.header(), txn.txn(), new TxnDigest(TxnDigest.VERSION, 5));
-        assertViolates("I-DIGEST", () -> server.create(1, "/a", 0));
+        assertViolates(Guarantee.I_DIGEST, () -> server.create(1, "/a", 0));
     }
 
     @Test
@@ -113,7 +114,7 @@ class TreeCheckerTest {
         LoggedTxn multi = history.next(new Txn.Multi(List.of(Txns.create("/a", 1), Txns.create("/b", 2))));
         CheckedServer server = with(replayed(begin), List.of(), List.of(begin, multi));
         server.showTree(replayed(begin, other(multi, Txns.create("/a", 1))));
-        assertViolates("I-ATOMIC-MULTI", () -> server.checker.stepped(server, ANY, List.of()));
+        assertViolates(Guarantee.I_ATOMIC_MULTI, () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     @Test
@@ -129,7 +130,7 @@ class TreeCheckerTest {
         half.sessions().forEach(session -> ahead.session(session.getKey(), session.getValue()));
         half.znodes().forEachRemaining(ahead::znode);
         server.showTree(ahead.build(before.zxid()));
-        assertViolates("I-ATOMIC-MULTI", () -> server.checker.stepped(server, ANY, List.of()));
+        assertViolates(Guarantee.I_ATOMIC_MULTI, () -> server.checker.stepped(server, ANY, List.of()));
     }
 
     // ---- recovery
@@ -137,19 +138,19 @@ class TreeCheckerTest {
     @Test
     void aDiskThatGivesAnotherStateIsFound() {
         Tree wrong = replayed(first, second, other(third, Txns.setData("/a", 2)));
-        assertViolates("I-RECOVERY", () -> with(wrong, List.of(), all));
+        assertViolates(Guarantee.I_RECOVERY, () -> with(wrong, List.of(), all));
     }
 
     @Test
     void aDiskThatGivesAnUnknownTxnIsFound() {
-        assertViolates("I-RECOVERY", () -> with(txns.tree(), List.of(), all.subList(0, 2)));
+        assertViolates(Guarantee.I_RECOVERY, () -> with(txns.tree(), List.of(), all.subList(0, 2)));
     }
 
     @Test
     void aLogThatDoesNotMatchTheTreeIsFound() {
-        assertViolates("I-RECOVERY", () -> with(txns.tree(), all.subList(0, 2), all));
+        assertViolates(Guarantee.I_RECOVERY, () -> with(txns.tree(), all.subList(0, 2), all));
         List<LoggedTxn> others = List.of(second, other(third, Txns.setData("/a", 2)));
-        assertViolates("I-RECOVERY", () -> with(txns.tree(), others, all));
+        assertViolates(Guarantee.I_RECOVERY, () -> with(txns.tree(), others, all));
     }
 
     @Test
@@ -168,7 +169,7 @@ class TreeCheckerTest {
         CheckedServer server = with(replayed(first, second), List.of(), all.subList(0, 2));
         server.checker.stepped(server, ANY, List.of(new Effect.Append(third)));
         Effect take = new Effect.TakeSnapshot(txns.tree());
-        assertViolates("I-SNAPSHOT", () -> server.checker.stepped(server, ANY, List.of(take)));
+        assertViolates(Guarantee.I_SNAPSHOT, () -> server.checker.stepped(server, ANY, List.of(take)));
     }
 
     @Test
@@ -178,9 +179,9 @@ class TreeCheckerTest {
         Effect take = new Effect.TakeSnapshot(wrong);
         Effect send = new Effect.SendSnapshot(new LinkId(1), wrong);
         Effect install = new Effect.InstallSnapshot(wrong);
-        assertViolates("I-SNAPSHOT", () -> server.checker.stepped(server, ANY, List.of(take)));
-        assertViolates("I-SNAPSHOT", () -> server.checker.stepped(server, ANY, List.of(send)));
-        assertViolates("I-SNAPSHOT", () -> server.checker.stepped(server, ANY, List.of(install)));
+        assertViolates(Guarantee.I_SNAPSHOT, () -> server.checker.stepped(server, ANY, List.of(take)));
+        assertViolates(Guarantee.I_SNAPSHOT, () -> server.checker.stepped(server, ANY, List.of(send)));
+        assertViolates(Guarantee.I_SNAPSHOT, () -> server.checker.stepped(server, ANY, List.of(install)));
     }
 
     @Test
@@ -191,11 +192,11 @@ class TreeCheckerTest {
         server.checker.filesChanged(server, whole.zxid());
         CheckedServer another = with(whole, List.of(), all);
         another.onDisk = new Recovered(replayed(first, second), List.of(), 1, 1, true);
-        assertViolates("I-PURGE", () -> another.checker.filesChanged(another, Zxid.ZERO));
+        assertViolates(Guarantee.I_PURGE, () -> another.checker.filesChanged(another, Zxid.ZERO));
         CheckedServer changed = with(whole, List.of(), all);
         changed.onDisk =
                 new Recovered(replayed(first, second, other(third, Txns.setData("/a", 5))), List.of(), 1, 1, true);
-        assertViolates("I-PURGE", () -> changed.checker.filesChanged(changed, Zxid.ZERO));
+        assertViolates(Guarantee.I_PURGE, () -> changed.checker.filesChanged(changed, Zxid.ZERO));
     }
 
     @Test
@@ -216,6 +217,6 @@ class TreeCheckerTest {
         ReplayChecker replays = new ReplayChecker(states, roles, new SplittableRandom(1));
         server.showTree(wrong);
         replays.stepped(server, ANY, List.of(new Effect.TakeSnapshot(wrong)));
-        assertViolates("I-REPLAY-IDEMPOTENT", () -> replays.ended(List.of(server)));
+        assertViolates(Guarantee.I_REPLAY_IDEMPOTENT, () -> replays.ended(List.of(server)));
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,45 +44,46 @@ class VersionCheckerTest {
     @Test
     void aVersionFollowsTheOneBefore() {
         commit(Txns.setData("/a", 2));
-        assertViolates("I-VERSION", () -> commit(Txns.setData("/a", 4)));
-        assertViolates("I-VERSION", () -> commit(Txns.setData("/a", 2)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.setData("/a", 4)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.setData("/a", 2)));
     }
 
     @Test
     void theVersionOfAnAclFollowsTheOneBefore() {
         commit(new Txn.SetAcl("/a", Acl.READ_ONLY, 1));
-        assertViolates("I-VERSION", () -> commit(new Txn.SetAcl("/a", Acl.OPEN, 1)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(new Txn.SetAcl("/a", Acl.OPEN, 1)));
     }
 
     @Test
     void aCreateIncrementsTheParentsCversion() {
-        assertViolates("I-VERSION", () -> commit(Txns.create("/b", 1)));
-        assertViolates("I-VERSION", () -> commit(Txns.create("/b", 3)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.create("/b", 1)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.create("/b", 3)));
         commit(Txns.create("/b", 2));
     }
 
     @Test
     void createsAndDeletesNeedValidPaths() {
         commit(Txns.create("/a/b", 1));
-        assertViolates("I-VERSION", () -> commit(Txns.create("/a", 2)));
-        assertViolates("I-VERSION", () -> commit(Txns.delete("/none")));
-        assertViolates("I-VERSION", () -> commit(Txns.delete("/a")));
-        assertViolates("I-VERSION", () -> commit(Txns.create("/none/b", 1)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.create("/a", 2)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.delete("/none")));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.delete("/a")));
+        assertViolates(Guarantee.I_VERSION, () -> commit(Txns.create("/none/b", 1)));
     }
 
     @Test
     void aConditionThatDoesNotHoldStopsTheWrite() {
         commit(new Request.SetData("/a", new byte[0], 1), Txns.setData("/a", 2));
-        assertViolates("I-VERSION", () -> commit(new Request.SetData("/a", new byte[0], 1), Txns.setData("/a", 3)));
-        assertViolates("I-VERSION", () -> commit(new Request.Delete("/a", 0), Txns.delete("/a")));
+        assertViolates(
+                Guarantee.I_VERSION, () -> commit(new Request.SetData("/a", new byte[0], 1), Txns.setData("/a", 3)));
+        assertViolates(Guarantee.I_VERSION, () -> commit(new Request.Delete("/a", 0), Txns.delete("/a")));
     }
 
     @Test
     void aMatchingVersionIsNotRejected() {
         Txn refused = new Txn.Failed(ErrorCode.BAD_VERSION);
         commit(new Request.SetData("/a", new byte[0], 0), refused);
-        assertViolates("I-VERSION", () -> commit(new Request.SetData("/a", new byte[0], 1), refused));
-        assertViolates("I-VERSION", () -> commit(new Request.SetData("/a", new byte[0], -1), refused));
+        assertViolates(Guarantee.I_VERSION, () -> commit(new Request.SetData("/a", new byte[0], 1), refused));
+        assertViolates(Guarantee.I_VERSION, () -> commit(new Request.SetData("/a", new byte[0], -1), refused));
     }
 
     @Test
@@ -92,7 +94,7 @@ class VersionCheckerTest {
         Request stale = new Request.Multi(
                 OpCode.MULTI, List.of(new Request.SetData("/a", new byte[0], -1), new Request.Check("/a", 2)));
         assertViolates(
-                "I-VERSION",
+                Guarantee.I_VERSION,
                 () -> commit(stale, new Txn.Multi(List.of(Txns.setData("/a", 3), new Txn.Check("/a", 3)))));
         commit(stale, new Txn.Multi(List.of(Txns.setData("/a", 3), new Txn.Failed(ErrorCode.BAD_VERSION))));
     }
@@ -101,7 +103,8 @@ class VersionCheckerTest {
     void sequentialNamesGrow() {
         commit(CheckedServer.creation("/a/n-", 2), Txns.create("/a/n-0000000000", 1));
         commit(CheckedServer.creation("/a/m-", 2), Txns.create("/a/m-0000000001", 2));
-        assertViolates("I-SEQ", () -> commit(CheckedServer.creation("/a/m-", 2), Txns.create("/a/m-0000000000", 3)));
+        assertViolates(
+                Guarantee.I_SEQ, () -> commit(CheckedServer.creation("/a/m-", 2), Txns.create("/a/m-0000000000", 3)));
     }
 
     @Test
@@ -115,7 +118,8 @@ class VersionCheckerTest {
 
     @Test
     void aSequentialNameIsTheOneAskedForWithANumber() {
-        assertViolates("I-SEQ", () -> commit(CheckedServer.creation("/a/n-", 2), Txns.create("/a/x-0000000000", 1)));
-        assertViolates("I-SEQ", () -> commit(CheckedServer.creation("/a/n-", 2), Txns.create("/a/n-", 1)));
+        assertViolates(
+                Guarantee.I_SEQ, () -> commit(CheckedServer.creation("/a/n-", 2), Txns.create("/a/x-0000000000", 1)));
+        assertViolates(Guarantee.I_SEQ, () -> commit(CheckedServer.creation("/a/n-", 2), Txns.create("/a/n-", 1)));
     }
 }

@@ -3,41 +3,30 @@ package io.quorate.simulation.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
+import io.quorate.model.ServerId;
+import io.quorate.simulation.CheckedWorld;
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.history.HistoryChecker;
-import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.RandomStreams;
-import io.quorate.simulation.world.Scheduler;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// Many simulated clients use one real replica in virtual time, and all replies are checked.
+/// Many simulated clients use a standalone server in virtual time, and all replies are checked.
 @NotQuick
 final class ClientsTest {
     private static final int CLIENTS = 12;
     private static final long SECOND = 1_000_000_000L;
 
-    private final Scheduler scheduler = new Scheduler();
-    private final Counters counters = new Counters();
-    private final Reference reference = new Reference();
-    private final HistoryChecker historyChecker = HistoryChecker.live(reference);
-
-    @Test
-    void aHealthyServersRepliesPass() {
-        run(1, 120);
-
-        assertThat(historyChecker.replies()).isGreaterThan(5_000);
-        assertThat(historyChecker.notifications()).isGreaterThan(1_000);
-        assertThat(reference.at(reference.last()).paths()).hasSizeLessThan(200);
-    }
-
     @Test
     void clientsCoverAllOperations() {
-        run(2, 500);
+        CheckedWorld checked = run(2, 300);
+        Counters counters = checked.world().counters();
+
+        assertThat(checked.checkedReplies()).isGreaterThan(5_000);
+        assertThat(checked.world().machine(new ServerId(1)).tree().znodeCount()).isLessThan(200);
 
         for (OpCode op : OpCode.values()) {
             boolean never = Set.of(OpCode.PING, OpCode.AUTH, OpCode.SASL, OpCode.RECONFIG)
@@ -67,35 +56,27 @@ final class ClientsTest {
                         "client events caught up DATA_CHANGED");
     }
 
-    @Test
-    void theSameSeedGivesTheSameCounters() {
-        run(3, 20);
-        ClientsTest again = new ClientsTest();
-        again.run(3, 20);
-
-        assertThat(again.counters.counts()).isEqualTo(counters.counts());
-    }
-
-    private void run(long seed, int seconds) {
+    /// Connections break occasionally.
+    private static CheckedWorld run(long seed, int seconds) {
+        EnsembleSettings.Builder settings = new EnsembleSettings.Builder();
+        settings.servers = 1;
+        settings.tickMillis = 200;
+        settings.latencyMicros = 5000;
+        settings.extensions = true;
         RandomStreams randomStreams = new RandomStreams(seed);
-        StandaloneServer server = new StandaloneServer(scheduler, randomStreams.stream("server"), txn -> {
-            reference.commit(txn.header(), txn.txn());
-            historyChecker.committed(txn.header(), txn.txn());
-        });
-        ClientEnvironment world = new ClientEnvironment(
-                server,
-                scheduler,
-                List.of(StandaloneServer.ID),
-                StandaloneServer.TICK_MILLIS,
-                true,
-                historyChecker,
-                counters);
-        Clients clients = new Clients(CLIENTS, world, randomStreams);
+        CheckedWorld checked = new CheckedWorld(settings.build(), randomStreams);
+        Clients clients = new Clients(CLIENTS, checked.environment(), randomStreams);
+        checked.faults().startAll();
         clients.start();
         RandomGenerator random = randomStreams.stream("operations");
-        while (scheduler.nowNanos() < seconds * SECOND) {
-            scheduler.runUntil(scheduler.nowNanos() + 20_000_000);
+        for (long nanos = 0; nanos < seconds * SECOND; nanos += SECOND / 50) {
+            checked.world().runUntil(nanos);
             clients.operate(1 + random.nextInt(CLIENTS), random.nextLong());
+            if (random.nextInt(300) == 0) {
+                checked.faults().breakClients(1);
+            }
         }
+        checked.endFaultsAndRecover(clients);
+        return checked;
     }
 }

@@ -1,8 +1,6 @@
 package io.quorate.simulation.fuzz;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -16,23 +14,11 @@ final class Corpus {
     /// Sorted by name, because the order of a directory listing is undefined.
     static SortedMap<String, byte[]> of(Target target) throws IOException {
         SortedMap<String, byte[]> inputs = new TreeMap<>();
-        try (Stream<Path> files = Files.list(directory().resolve(target.targetName()))) {
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/fuzz", target.targetName()))) {
             for (Path file : files.toList()) {
                 inputs.put(String.valueOf(file.getFileName()), Files.readAllBytes(file));
             }
         }
         return inputs;
-    }
-
-    private static Path directory() {
-        URL place = Corpus.class.getResource("/fuzz");
-        if (place == null) {
-            throw new AssertionError("there is no corpus on the class path");
-        }
-        try {
-            return Path.of(place.toURI());
-        } catch (URISyntaxException e) {
-            throw new AssertionError("the corpus is not in a directory", e);
-        }
     }
 }

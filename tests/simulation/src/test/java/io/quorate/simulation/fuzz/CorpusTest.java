@@ -14,7 +14,7 @@ class CorpusTest {
     private static final String COMPRESSED = Seeds.PREFIX + "gzip";
 
     @ParameterizedTest(name = "{0}")
-    @EnumSource
+    @EnumSource(to = "DIRECTORY")
     void theSeedsAreWhatServersAndClientsWrite(Target target) throws Exception {
         SortedMap<String, byte[]> made = new TreeMap<>(Seeds.of(target));
         SortedMap<String, byte[]> kept = new TreeMap<>(Corpus.of(target));

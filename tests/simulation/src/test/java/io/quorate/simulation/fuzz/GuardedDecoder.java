@@ -3,6 +3,7 @@ package io.quorate.simulation.fuzz;
 import com.sun.management.ThreadMXBean;
 import io.quorate.protocol.MalformedException;
 import java.lang.management.ManagementFactory;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a decoder, and checks which exceptions it throws and how much it allocates.
@@ -26,19 +27,14 @@ final class GuardedDecoder {
 
     private GuardedDecoder() {}
 
-    /// @param <T> the decoded type
-    interface Decoding<T> {
-        T decode() throws Exception;
-    }
-
     /// Returns the decoded value, or null if the decoder throws a {@link MalformedException}. Other exceptions
     /// propagate. May decode several times.
-    static <T> @Nullable T decodeOrNull(byte[] input, Decoding<T> decoding) throws Exception {
+    static <T> @Nullable T decodeOrNull(byte[] input, Callable<T> decoding) throws Exception {
         return decodeWithin(CONSTANT_BYTES + BYTES_PER_BYTE * input.length, MalformedException.class, decoding);
     }
 
     /// Like {@link #decodeOrNull}, with another allocation limit and another documented exception.
-    static <T> @Nullable T decodeWithin(long allowedBytes, Class<? extends Exception> documented, Decoding<T> decoding)
+    static <T> @Nullable T decodeWithin(long allowedBytes, Class<? extends Exception> documented, Callable<T> decoding)
             throws Exception {
         long minBytes = Long.MAX_VALUE;
         for (int i = 0; i < MEASUREMENTS; i++) {
@@ -52,9 +48,9 @@ final class GuardedDecoder {
         throw new AssertionError(minBytes + " bytes were allocated, at most " + SLACK * allowedBytes + " are allowed");
     }
 
-    private static <T> @Nullable T read(Class<? extends Exception> documented, Decoding<T> decoding) throws Exception {
+    private static <T> @Nullable T read(Class<? extends Exception> documented, Callable<T> decoding) throws Exception {
         try {
-            return decoding.decode();
+            return decoding.call();
         } catch (Exception e) {
             if (!documented.isInstance(e)) {
                 throw e;

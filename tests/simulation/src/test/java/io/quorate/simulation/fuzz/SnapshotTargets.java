@@ -8,6 +8,7 @@ import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.snapshot.ZnodeImage;
+import io.quorate.protocol.txn.DigestAt;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
@@ -104,7 +105,7 @@ final class SnapshotTargets {
     private static final class SnapshotContent implements SnapshotSink, SnapshotSource {
         private final List<Map.Entry<SessionId, Integer>> sessions = new ArrayList<>();
         private final List<ZnodeImage> znodes = new ArrayList<>();
-        private @Nullable Record recordedDigest;
+        private @Nullable DigestAt recordedDigest;
         private int consumed;
         private boolean finished;
 
@@ -124,6 +125,7 @@ final class SnapshotTargets {
                 for (int length : Pieces.of(bytes)) {
                     int taken = decoder.feed(bytes, content.consumed, length);
                     content.consumed += taken;
+                    DeepEquality.check(true, taken == length || (taken >= 0 && taken < length && decoder.isComplete()));
                     if (taken < length) {
                         break;
                     }
@@ -146,8 +148,7 @@ final class SnapshotTargets {
 
         @Override
         public void digest(Zxid zxid, TxnDigest digest) {
-            record Said(Zxid zxid, TxnDigest digest) {}
-            recordedDigest = new Said(zxid, digest);
+            recordedDigest = new DigestAt(zxid, digest);
         }
 
         @Override

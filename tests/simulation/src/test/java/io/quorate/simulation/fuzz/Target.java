@@ -19,10 +19,11 @@ enum Target {
     SNAPSHOT_BODY("snapshot-body", 4_000, SnapshotTargets::body, FileSeeds::snapshotBodies),
     SNAPSHOT_STREAM("snapshot-stream", 4_000, SnapshotTargets::stream, FileSeeds::snapshotStreams),
     DIRECTORY("directory", 1_500, DirectoryTarget::directory, FileSeeds::directories),
-    CONFIGURATION("configuration", 1_500, ConfigurationTarget::configuration, TextSeeds::configurations),
-    PATH("path", 20_000, TextTargets::path, TextSeeds::paths),
-    ACL("acl", 20_000, TextTargets::acl, TextSeeds::acls),
-    CONNECT_STRING("connect-string", 20_000, TextTargets::connectString, TextSeeds::connectStrings);
+    // The seeds of these targets are text, and exist only as files.
+    CONFIGURATION("configuration", 1_500, ConfigurationTarget::configuration, _ -> {}),
+    PATH("path", 20_000, TextTargets::path, _ -> {}),
+    ACL("acl", 20_000, TextTargets::acl, _ -> {}),
+    CONNECT_STRING("connect-string", 20_000, TextTargets::connectString, _ -> {});
 
     interface Step<T> {
         void accept(T argument) throws Exception;

@@ -12,6 +12,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,39 +45,40 @@ final class HistoryCheckerTest {
     void findsAWriteThatWasAcknowledgedAndNeverCommitted() {
         history.openSession(2, S2);
         history.sendCreate(1, 1, "/a");
-        assertViolates("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
+        assertViolates(Guarantee.I_ACKED, () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
     }
 
     @Test
     void findsAWriteThatWasAcknowledgedBeforeItWasCommitted() {
         history.sendCreate(1, 1, "/a");
-        assertViolates("I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
+        assertViolates(Guarantee.I_ACKED, () -> history.reply(1, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
     }
 
     @Test
     void findsAReadOfWhatIsNotCommitted() {
         history.sendGetData(1, 1, "/", false);
         assertViolates(
-                "I-ACKED", () -> history.reply(1, 1, ScriptedHistory.zxid(2), ErrorCode.NO_NODE, new Response.Empty()));
+                Guarantee.I_ACKED,
+                () -> history.reply(1, 1, ScriptedHistory.zxid(2), ErrorCode.NO_NODE, new Response.Empty()));
     }
 
     @Test
     void findsASessionThatWasGivenBeforeItWasCommitted() {
         ScriptedHistory empty = new ScriptedHistory(true);
         empty.connecting(1, SessionId.NONE, Zxid.ZERO);
-        assertViolates("I-ACKED", () -> empty.connected(1, S1));
+        assertViolates(Guarantee.I_ACKED, () -> empty.connected(1, S1));
     }
 
     @Test
     void findsASessionThatWasGivenTwice() {
         history.connecting(2, SessionId.NONE, Zxid.ZERO);
-        assertViolates("I-SESSION-ID", () -> history.connected(2, S1));
+        assertViolates(Guarantee.I_SESSION_ID, () -> history.connected(2, S1));
     }
 
     @Test
     void findsASessionThatSomebodyElseWasGiven() {
         history.connecting(2, S1, new byte[16], Zxid.ZERO);
-        assertViolates("I-SESSION-ID", () -> history.connected(2, S1));
+        assertViolates(Guarantee.I_SESSION_ID, () -> history.connected(2, S1));
     }
 
     // ---- writes
@@ -87,19 +89,19 @@ final class HistoryCheckerTest {
         history.sendSetData(1, 2, "/a", 1);
         history.setData(S1, 2, "/a", 1);
         history.disconnect(1);
-        assertViolates("I-AMBIGUOUS", () -> history.setData(S1, 2, "/a", 2));
+        assertViolates(Guarantee.I_AMBIGUOUS, () -> history.setData(S1, 2, "/a", 2));
     }
 
     @Test
     void findsAWriteThatNobodyAskedFor() {
-        assertViolates("I-AMBIGUOUS", () -> history.create(S1, 1, "/a"));
+        assertViolates(Guarantee.I_AMBIGUOUS, () -> history.create(S1, 1, "/a"));
     }
 
     @Test
     void findsWritesThatWereDoneInAnotherOrder() {
         history.sendCreate(1, 1, "/a");
         history.sendCreate(1, 2, "/b");
-        assertViolates("I-FIFO", () -> history.create(S1, 2, "/b"));
+        assertViolates(Guarantee.I_FIFO, () -> history.create(S1, 2, "/b"));
     }
 
     @Test
@@ -110,27 +112,29 @@ final class HistoryCheckerTest {
         afterwards.sendCreate(1, 1, "/a");
         afterwards.reply(1, 1, ScriptedHistory.zxid(4), new Response.Path("/a"));
         afterwards.sendCreate(2, 1, "/b");
-        assertViolates("I-WRITES-LIN", () -> afterwards.create(S2, 1, "/b"));
+        assertViolates(Guarantee.I_WRITES_LIN, () -> afterwards.create(S2, 1, "/b"));
     }
 
     @Test
     void findsAWriteWhoseTxnIsNotWhatWasAsked() {
         history.sendCreate(1, 1, "/a");
-        assertViolates("I-WRITES-LIN", () -> history.create(S1, 1, "/b"));
+        assertViolates(Guarantee.I_WRITES_LIN, () -> history.create(S1, 1, "/b"));
     }
 
     @Test
     void findsAConditionalWriteThatShouldHaveFailed() {
         history.created(1, S1, 1, "/a");
         history.send(1, 2, new Request.SetData("/a", ScriptedHistory.data(1), 7));
-        assertViolates("I-WRITES-LIN", () -> history.setData(S1, 2, "/a", 1));
+        assertViolates(Guarantee.I_WRITES_LIN, () -> history.setData(S1, 2, "/a", 1));
     }
 
     @Test
     void findsASuccessfulWriteReportedAsFailed() {
         history.sendCreate(1, 1, "/a");
         Zxid created = history.create(S1, 1, "/a");
-        assertViolates("I-WRITES-LIN", () -> history.reply(1, 1, created, ErrorCode.NODE_EXISTS, new Response.Empty()));
+        assertViolates(
+                Guarantee.I_WRITES_LIN,
+                () -> history.reply(1, 1, created, ErrorCode.NODE_EXISTS, new Response.Empty()));
     }
 
     @Test
@@ -138,13 +142,13 @@ final class HistoryCheckerTest {
         history.sendCreate(1, 1, "/late");
         history.resume(2, S1, ScriptedHistory.zxid(1));
         history.created(2, S1, 2, "/a");
-        assertViolates("I-MOVED", () -> history.create(S1, 1, "/late"));
+        assertViolates(Guarantee.I_MOVED, () -> history.create(S1, 1, "/late"));
     }
 
     @Test
     void acceptsTheTxnOfAMoveOnlyAfterARequestToResume() {
         Txn move = new Txn.Failed(ErrorCode.SESSION_MOVED);
-        assertViolates("I-AMBIGUOUS", () -> history.commit(S1, Integer.MIN_VALUE, move));
+        assertViolates(Guarantee.I_AMBIGUOUS, () -> history.commit(S1, Integer.MIN_VALUE, move));
         history.connecting(2, S1, ScriptedHistory.zxid(1));
         assertThatNoException().isThrownBy(() -> history.commit(S1, Integer.MIN_VALUE, move));
     }
@@ -152,7 +156,7 @@ final class HistoryCheckerTest {
     @Test
     void findsASecondTxnOfAWriteEvenIfItIsRejected() {
         history.created(1, S1, 1, "/a");
-        assertViolates("I-AMBIGUOUS", () -> history.commit(S1, 1, new Txn.Failed(ErrorCode.SESSION_MOVED)));
+        assertViolates(Guarantee.I_AMBIGUOUS, () -> history.commit(S1, 1, new Txn.Failed(ErrorCode.SESSION_MOVED)));
     }
 
     @Test
@@ -162,7 +166,7 @@ final class HistoryCheckerTest {
         history.created(2, S2, 1, "/a");
         history.changed(2, S2, 2, "/a", 1);
         history.commit(S2, 1, new Txn.Failed(ErrorCode.SESSION_MOVED));
-        assertViolates("I-AMBIGUOUS", () -> history.setData(S2, 2, "/a", 2));
+        assertViolates(Guarantee.I_AMBIGUOUS, () -> history.setData(S2, 2, "/a", 2));
     }
 
     @Test
@@ -179,13 +183,13 @@ final class HistoryCheckerTest {
     void findsAnswersInAnotherOrder() {
         history.sendGetData(1, 1, "/", false);
         history.sendGetData(1, 2, "/", false);
-        assertViolates("I-FIFO", () -> history.replyData(1, 2, ScriptedHistory.zxid(1), "/"));
+        assertViolates(Guarantee.I_FIFO, () -> history.replyData(1, 2, ScriptedHistory.zxid(1), "/"));
     }
 
     @Test
     void findsAnAnswerThatCameTwice() {
         history.reads(1, 1, ScriptedHistory.zxid(1), "/", false);
-        assertViolates("I-REPLY-ONCE", () -> history.replyData(1, 1, ScriptedHistory.zxid(1), "/"));
+        assertViolates(Guarantee.I_REPLY_ONCE, () -> history.replyData(1, 1, ScriptedHistory.zxid(1), "/"));
     }
 
     @Test
@@ -197,7 +201,8 @@ final class HistoryCheckerTest {
         var old = Objects.requireNonNull(
                 history.reference.at(ScriptedHistory.zxid(3)).find("/a"));
         assertViolates(
-                "I-READ-VALID", () -> history.reply(1, 4, newest, new Response.Data(old.data(), old.clientStat())));
+                Guarantee.I_READ_VALID,
+                () -> history.reply(1, 4, newest, new Response.Data(old.data(), old.clientStat())));
     }
 
     @Test
@@ -205,7 +210,7 @@ final class HistoryCheckerTest {
         Zxid first = history.created(1, S1, 1, "/a");
         history.created(1, S1, 2, "/b");
         history.sendGetData(1, 3, "/a", false);
-        assertViolates("I-MONOTONIC", () -> history.replyData(1, 3, first, "/a"));
+        assertViolates(Guarantee.I_MONOTONIC, () -> history.replyData(1, 3, first, "/a"));
     }
 
     @Test
@@ -215,7 +220,7 @@ final class HistoryCheckerTest {
         history.disconnect(1);
         history.resume(2, S1, second);
         history.sendGetData(2, 3, "/a", false);
-        assertViolates("I-MONOTONIC", () -> history.replyData(2, 3, first, "/a"));
+        assertViolates(Guarantee.I_MONOTONIC, () -> history.replyData(2, 3, first, "/a"));
     }
 
     @Test
@@ -223,14 +228,14 @@ final class HistoryCheckerTest {
         history.openSession(2, S2);
         history.created(1, S1, 1, "/a");
         history.send(2, 1, new Request.PathOnly(OpCode.SYNC, "/a"));
-        assertViolates("I-SYNC", () -> history.reply(2, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
+        assertViolates(Guarantee.I_SYNC, () -> history.reply(2, 1, ScriptedHistory.zxid(2), new Response.Path("/a")));
     }
 
     @Test
     void findsAnAnswerInASessionThatIsOver() {
         history.sendGetData(1, 1, "/", false);
         Zxid closed = history.commit(S1, 0, new Txn.CloseSession(List.of()));
-        assertViolates("I-SESSION-LIFE", () -> history.replyData(1, 1, closed, "/"));
+        assertViolates(Guarantee.I_SESSION_LIFE, () -> history.replyData(1, 1, closed, "/"));
     }
 
     // ---- offline mode
@@ -245,7 +250,7 @@ final class HistoryCheckerTest {
     @Test
     void findsALostAcknowledgedWriteOffline() {
         ScriptedHistory afterwards = offlineWithAnAcknowledgedCreate();
-        assertViolates("I-ACKED", () -> afterwards.historyChecker().ended());
+        assertViolates(Guarantee.I_ACKED, () -> afterwards.historyChecker().ended());
     }
 
     private static ScriptedHistory offlineWithAnAcknowledgedCreate() {

@@ -14,6 +14,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
+import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ final class WatchCheckerTest {
         history.reads(1, 1, created, "/a", true);
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
         history.sendGetData(1, 2, "/a", false);
-        assertViolates("I-WATCH", () -> history.replyData(1, 2, changed, "/a"));
+        assertViolates(Guarantee.I_WATCH, () -> history.replyData(1, 2, changed, "/a"));
     }
 
     @Test
@@ -69,7 +70,7 @@ final class WatchCheckerTest {
         addWatch(1, "/a", 0);
         history.changed(2, S2, 2, "/a", 1);
         Zxid second = history.changed(2, S2, 3, "/a", 2);
-        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
     }
 
     @Test
@@ -78,7 +79,7 @@ final class WatchCheckerTest {
         Zxid first = history.changed(2, S2, 2, "/a", 1);
         history.event(1, EventType.DATA_CHANGED, "/a", first);
         Zxid second = history.changed(2, S2, 3, "/a", 2);
-        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.DATA_CHANGED, "/a", second));
     }
 
     @Test
@@ -86,7 +87,7 @@ final class WatchCheckerTest {
         addWatch(1, "/a", 0);
         Zxid first = history.changed(2, S2, 2, "/a", 1);
         history.event(1, EventType.DATA_CHANGED, "/a", first);
-        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", first));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.DATA_CHANGED, "/a", first));
     }
 
     @Test
@@ -97,7 +98,8 @@ final class WatchCheckerTest {
         afterwards.send(1, 1, new Request.Bare(OpCode.PING));
         afterwards.reply(1, 1, ScriptedHistory.zxid(7), new Response.Empty());
         assertViolates(
-                "I-WATCH-ORDER", () -> afterwards.event(1, EventType.DATA_CHANGED, "/a", ScriptedHistory.zxid(7)));
+                Guarantee.I_WATCH_ORDER,
+                () -> afterwards.event(1, EventType.DATA_CHANGED, "/a", ScriptedHistory.zxid(7)));
     }
 
     @Test
@@ -105,13 +107,13 @@ final class WatchCheckerTest {
         addWatch(1, "/", 0);
         addWatch(2, "/", 1);
         Zxid both = history.created(2, S2, 2, "/b");
-        assertViolates("I-WATCH", () -> history.event(1, EventType.CHILDREN_CHANGED, "/", both));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.CHILDREN_CHANGED, "/", both));
     }
 
     @Test
     void findsAnEventWithoutAWatch() {
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
-        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
     }
 
     @Test
@@ -120,14 +122,15 @@ final class WatchCheckerTest {
         history.send(1, 2, new Request.WatchSelection(OpCode.REMOVE_WATCHES, "/a", 3));
         history.reply(1, 2, created, new Response.Empty());
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
-        assertViolates("I-WATCH", () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.DATA_CHANGED, "/a", changed));
     }
 
     @Test
     void findsAWatchThatIsForgotten() {
         history.reads(1, 1, created, "/a", true);
         history.send(1, 2, new Request.WatchSelection(OpCode.CHECK_WATCHES, "/a", 2));
-        assertViolates("I-READ-VALID", () -> history.reply(1, 2, created, ErrorCode.NO_WATCHER, new Response.Empty()));
+        assertViolates(
+                Guarantee.I_READ_VALID, () -> history.reply(1, 2, created, ErrorCode.NO_WATCHER, new Response.Empty()));
     }
 
     @Test
@@ -137,7 +140,7 @@ final class WatchCheckerTest {
         history.send(2, 2, new Request.Create(OpCode.CREATE, "/b", ScriptedHistory.data(0), List.copyOf(acl), 0, 0));
         Zxid secret =
                 history.commit(S2, 2, new Txn.Create(OpCode.CREATE, "/b", ScriptedHistory.data(0), acl, false, 2, 0));
-        assertViolates("I-WATCH", () -> history.event(1, EventType.CREATED, "/b", secret));
+        assertViolates(Guarantee.I_WATCH, () -> history.event(1, EventType.CREATED, "/b", secret));
     }
 
     // ---- after a reconnect
@@ -157,7 +160,7 @@ final class WatchCheckerTest {
         history.reads(1, 1, created, "/a", true);
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
         setWatches(3, 2, created);
-        assertViolates("I-WATCH", () -> history.reply(3, 2, changed, new Response.Empty()));
+        assertViolates(Guarantee.I_WATCH, () -> history.reply(3, 2, changed, new Response.Empty()));
     }
 
     @Test
@@ -165,7 +168,7 @@ final class WatchCheckerTest {
         history.reads(1, 1, created, "/a", true);
         setWatches(3, 2, created);
         history.event(3, EventType.DATA_CHANGED, "/a", Zxid.UNKNOWN);
-        assertViolates("I-WATCH", () -> history.reply(3, 2, created, new Response.Empty()));
+        assertViolates(Guarantee.I_WATCH, () -> history.reply(3, 2, created, new Response.Empty()));
     }
 
     @Test
@@ -175,6 +178,6 @@ final class WatchCheckerTest {
         history.reply(3, 2, created, new Response.Empty());
         Zxid changed = history.changed(2, S2, 2, "/a", 1);
         history.sendGetData(3, 3, "/a", false);
-        assertViolates("I-WATCH", () -> history.replyData(3, 3, changed, "/a"));
+        assertViolates(Guarantee.I_WATCH, () -> history.replyData(3, 3, changed, "/a"));
     }
 }

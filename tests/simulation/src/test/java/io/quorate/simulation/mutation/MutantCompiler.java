@@ -41,8 +41,9 @@ final class MutantCompiler implements Closeable {
     /// @return the bytecode by class name
     /// @throws IllegalStateException with the compiler's output, if compilation fails
     Map<String, byte[]> compile(Map<String, String> sources) {
-        List<Source> units = sources.entrySet().stream()
-                .map(entry -> new Source(entry.getKey(), entry.getValue()))
+        List<JavaFileObject> units = sources.entrySet().stream()
+                .map(entry ->
+                        SimpleJavaFileObject.forSource(URI.create("string:///" + entry.getKey()), entry.getValue()))
                 .toList();
         StringWriter diagnostics = new StringWriter();
         Memory memory = new Memory(files);
@@ -55,20 +56,6 @@ final class MutantCompiler implements Closeable {
     @Override
     public void close() throws IOException {
         files.close();
-    }
-
-    private static final class Source extends SimpleJavaFileObject {
-        private final String text;
-
-        Source(String path, String text) {
-            super(URI.create("string:///" + path.replaceFirst(".*/java/", "")), Kind.SOURCE);
-            this.text = text;
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-        }
     }
 
     private static final class CompiledClass extends SimpleJavaFileObject {

@@ -12,7 +12,7 @@ final class MutantLoader extends ClassLoader {
 
     /// The servers are shared too, and so stay compiled from one mutant to the next.
     static final List<String> RECIPES =
-            List.of("io.quorate.recipe.", "io.quorate.simulation.recipe.", RecipeSeedRun.class.getName());
+            List.of("io.quorate.recipe.", "io.quorate.simulation.recipe.", SeedRun.class.getName());
 
     private final List<String> prefixes;
     private final ClassLoader original;

@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A bug to inject into the product. The file format is:
@@ -25,24 +29,16 @@ import java.util.stream.Stream;
 /// The context lines and removed lines must match exactly one run of consecutive source lines, ignoring
 /// indentation. A mutation may change several files, and several places in a file, each under its own `@@`.
 ///
-/// @param needsOperators whether the bug needs reconfigurations, which few storms have by default
-/// @param needsZooKeepers whether the bug needs ZooKeeper peers, which no storm has by default
-/// @param needsDisasters whether the bug needs a loss of data, which few storms have by default
-/// @param needsRecipes whether the bug is in the client's recipes, which have runs of their own
+/// @param needs what the bug needs and few storms or none have by default: `operators` for reconfigurations,
+///     `ZooKeepers` as peers, `disasters` that lose data; or runs of its own: `recipes` or `supervisor`
 /// @param changes the changes by source path, relative to the root of the repository
-record Mutation(
-        String name,
-        String title,
-        boolean needsOperators,
-        boolean needsZooKeepers,
-        boolean needsDisasters,
-        boolean needsRecipes,
-        Map<String, List<Change>> changes) {
+record Mutation(String name, String title, Set<String> needs, Map<String, List<Change>> changes) {
     /// Replaces the lines `before` with the lines `after`.
     record Change(List<String> before, List<String> after) {}
 
     private static final String SOURCE = "--- ";
     private static final String PLACE = "@@";
+    private static final Pattern NEEDS = Pattern.compile("(?m)Needs (\\w+)\\.$");
 
     /// All mutations in `directory`, sorted by name.
     static List<Mutation> in(Path directory) throws IOException {
@@ -73,23 +69,12 @@ record Mutation(
         if (changes.isEmpty() || changes.values().stream().anyMatch(List::isEmpty)) {
             throw new IllegalArgumentException("the mutation " + name + " changes nothing");
         }
-        return new Mutation(
-                name,
-                lines.getFirst(),
-                needs("operators", lines),
-                needs("ZooKeepers", lines),
-                needs("disasters", lines),
-                needs("recipes", lines),
-                changes);
-    }
-
-    /// Whether the bug is in code that only the runs under a supervisor execute.
-    boolean needsSupervisor() {
-        return changes.keySet().stream().anyMatch(path -> path.contains("/runtime/membership/"));
-    }
-
-    private static boolean needs(String whom, List<String> lines) {
-        return lines.stream().anyMatch(line -> line.endsWith("Needs " + whom + "."));
+        Set<String> needs = new HashSet<>();
+        NEEDS.matcher(text).results().forEach(need -> needs.add(need.group(1)));
+        if (changes.keySet().stream().anyMatch(path -> path.contains("/runtime/membership/"))) {
+            needs.add("supervisor");
+        }
+        return new Mutation(name, lines.getFirst(), needs, changes);
     }
 
     private static void addLine(String name, String line, Change change) {
@@ -130,17 +115,12 @@ record Mutation(
     private List<String> apply(Change change, List<String> lines, String source) {
         List<String> stripped = lines.stream().map(String::strip).toList();
         List<String> before = change.before();
-        int found = -1;
-        for (int i = 0; i + before.size() <= lines.size(); i++) {
-            if (stripped.subList(i, i + before.size()).equals(before)) {
-                if (found >= 0) {
-                    throw new IllegalStateException(
-                            "the mutation " + name + " fits more than one place of " + source + ": " + before);
-                }
-                found = i;
-            }
+        int found = Collections.indexOfSubList(stripped, before);
+        if (found != Collections.lastIndexOfSubList(stripped, before)) {
+            throw new IllegalStateException(
+                    "the mutation " + name + " fits more than one place of " + source + ": " + before);
         }
-        if (found < 0 || before.isEmpty()) {
+        if (found < 0) {
             throw new IllegalStateException(
                     "the mutation " + name + " does not fit " + source + " any more; it looks for " + before);
         }

@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
@@ -53,11 +54,7 @@ final class MutationSearch implements Closeable {
     /// Tries the seeds from `first` to `last` until the mutant fails where the original code passes.
     Result find(Mutation mutation, long first, long last) throws IOException {
         long begun = cpuNanos();
-        LongFunction<String[]> original = mutation.needsRecipes()
-                ? new RecipeSeedRun()
-                : mutation.needsSupervisor()
-                        ? new SupervisorSeedRun()
-                        : new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
+        LongFunction<String[]> original = new SeedRun(mutation.needs());
         LongFunction<String[]> runs = mutant(mutation);
         for (long seed = first; seed <= last; seed++) {
             String[] failure = runs.apply(seed);
@@ -82,17 +79,12 @@ final class MutationSearch implements Closeable {
         Map<String, byte[]> classes = compile(mutation);
         ClassLoader loader = new MutantLoader(
                 MutationSearch.class.getClassLoader(),
-                mutation.needsRecipes() ? MutantLoader.RECIPES : MutantLoader.PROJECT,
+                mutation.needs().contains("recipes") ? MutantLoader.RECIPES : MutantLoader.PROJECT,
                 classes);
         try {
-            if (mutation.needsRecipes() || mutation.needsSupervisor()) {
-                Class<?> runs = mutation.needsRecipes() ? RecipeSeedRun.class : SupervisorSeedRun.class;
-                return (LongFunction<String[]>)
-                        loader.loadClass(runs.getName()).getConstructor().newInstance();
-            }
             return (LongFunction<String[]>) loader.loadClass(SeedRun.class.getName())
-                    .getDeclaredConstructor(boolean.class, boolean.class, boolean.class)
-                    .newInstance(mutation.needsOperators(), mutation.needsZooKeepers(), mutation.needsDisasters());
+                    .getConstructor(Set.class)
+                    .newInstance(mutation.needs());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot begin the runs of " + mutation.name(), e);
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
 import io.quorate.simulation.SimulateMain;
+import io.quorate.simulation.report.Runs;
+import io.quorate.simulation.report.Violations;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -25,17 +27,14 @@ final class RecipeRunsTest {
 
     private final StringWriter out = new StringWriter();
 
-    private static RecipeRuns passed(long seeds) throws InterruptedException {
-        RecipeRuns runs = new RecipeRuns(1, seeds);
-        runs.run(Runtime.getRuntime().availableProcessors(), () -> {});
-        assertThat(runs.passed()).withFailMessage(runs::failureReport).isTrue();
-        return runs;
+    private static Runs<RecipeRun> passed(long seeds) throws InterruptedException {
+        return Violations.assertPass(RecipeRun::of, 1, seeds, RecipeRun::failureReport);
     }
 
     @Test
     @NotQuick
     void recipesKeepTheirPromises() throws InterruptedException {
-        RecipeRuns runs = passed(40);
+        Runs<RecipeRun> runs = passed(40);
 
         assertThat(Arrays.stream(Situation.values()).filter(situation -> runs.count(situation.text()) == 0))
                 .isSubsetOf(RARE);
@@ -44,7 +43,7 @@ final class RecipeRunsTest {
     @Test
     @Tag("long")
     void recipesKeepTheirPromisesInEverySituation() throws InterruptedException {
-        RecipeRuns runs = passed(10_000);
+        Runs<RecipeRun> runs = passed(10_000);
 
         assertThat(Situation.values())
                 .filteredOn(situation -> runs.count(situation.text()) < 20)

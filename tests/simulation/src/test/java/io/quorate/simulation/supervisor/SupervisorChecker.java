@@ -3,7 +3,7 @@ package io.quorate.simulation.supervisor;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.model.ServerId;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.World;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.HashMap;
@@ -63,8 +63,8 @@ final class SupervisorChecker {
         if (!isCalm || !someServerMayStop()) {
             mayStopSinceMillis = nowMillis();
         } else if (nowMillis() - mayStopSinceMillis > MAX_WAIT_MILLIS) {
-            throw new InvariantViolation(
-                    "I-STOP-ENDS", "the servers %s still wait to stop", running(SupervisedProcess::isAskedToStop));
+            throw Guarantee.I_STOP_ENDS.violation(
+                    "the servers %s still wait to stop", running(SupervisedProcess::isAskedToStop));
         }
     }
 
@@ -108,19 +108,19 @@ final class SupervisorChecker {
         if (config.isQuorum(available())
                 && !next.isQuorum(available())
                 && next.isQuorum(servers(server -> hasJustWorked(server) || spared.contains(server)))) {
-            throw new InvariantViolation(
-                    "I-STOP-QUORUM", "the voters become %s, but %s have stopped", next.voterIds(), spared);
+            throw Guarantee.I_STOP_QUORUM.violation(
+                    "the voters become %s, but %s have stopped", next.voterIds(), spared);
         }
     }
 
     private void checkRemoval(ServerId server) {
         if (SupervisorRun.PERMANENT.contains(server)) {
-            throw new InvariantViolation("I-TEMPORARY", "the permanent server %s is removed", server);
+            throw Guarantee.I_TEMPORARY.violation("the permanent server %s is removed", server);
         }
         long absentMillis = nowMillis() - lastPresentMillis.getOrDefault(server, 0L);
         if (!asked.contains(server) && absentMillis < 3 * SupervisorRun.INIT_MILLIS - NOTICE_MILLIS) {
-            throw new InvariantViolation(
-                    "I-TEMPORARY", "server %s is removed, but was in sync %d ms ago", server, absentMillis);
+            throw Guarantee.I_TEMPORARY.violation(
+                    "server %s is removed, but was in sync %d ms ago", server, absentMillis);
         }
         world.counters().count(asked.contains(server) ? SupervisorRun.LEFT : SupervisorRun.REMOVED);
     }
@@ -143,12 +143,8 @@ final class SupervisorChecker {
             List<ServerId> following = running(SupervisedProcess::isFollowing);
             if (!config.isQuorum(
                     servers(other -> hasJustWorked(other) || (!other.equals(self) && following.contains(other))))) {
-                throw new InvariantViolation(
-                        "I-STOP-QUORUM",
-                        "server %s stops, and leaves only %s of the voters %s",
-                        self,
-                        available(),
-                        config.voterIds());
+                throw Guarantee.I_STOP_QUORUM.violation(
+                        "server %s stops, and leaves only %s of the voters %s", self, available(), config.voterIds());
             }
         }
     }

@@ -9,7 +9,8 @@ import io.quorate.runtime.configuration.SelfManagement;
 import io.quorate.simulation.CheckedWorld;
 import io.quorate.simulation.client.Clients;
 import io.quorate.simulation.report.Counters;
-import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.report.Guarantee;
+import io.quorate.simulation.report.Run;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.FaultInjector;
 import io.quorate.simulation.world.Machine;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One run: three permanent servers and up to two temporary ones are stopped and started in bursts, with faults in
 /// between. Then the faults end, the membership must follow the running servers, and all must be able to stop.
-public final class SupervisorRun {
+public final class SupervisorRun implements Run {
     static final List<ServerId> SERVERS =
             LongStream.rangeClosed(1, 5).mapToObj(ServerId::new).toList();
     static final List<ServerId> PERMANENT = SERVERS.subList(0, 3);
@@ -100,13 +101,24 @@ public final class SupervisorRun {
         return run;
     }
 
-    /// Null if all checks have passed.
+    @Override
     public @Nullable Throwable failure() {
         return failure;
     }
 
-    Counters counters() {
+    @Override
+    public Counters counters() {
         return world.counters();
+    }
+
+    @Override
+    public long seed() {
+        return world.randomStreams().seed();
+    }
+
+    @Override
+    public long simulatedNanos() {
+        return world.scheduler().nowNanos();
     }
 
     /// The starts, stops and faults.
@@ -219,9 +231,9 @@ public final class SupervisorRun {
             awaitVoters();
         }
         askToStop(temporary);
-        await("I-STOP-ENDS", "server " + temporary + " stops", () -> !processes.containsKey(temporary));
+        await(Guarantee.I_STOP_ENDS, "server " + temporary + " stops", () -> !processes.containsKey(temporary));
         if (world.operatorView().newest().isVoter(temporary)) {
-            throw new InvariantViolation("I-TEMPORARY", "server %s has stopped without leaving", temporary);
+            throw Guarantee.I_TEMPORARY.violation("server %s has stopped without leaving", temporary);
         }
 
         wanted.clear();
@@ -232,12 +244,12 @@ public final class SupervisorRun {
             withoutPower.add(lost);
         }
         SERVERS.forEach(this::askToStop);
-        await("I-STOP-ENDS", "all servers stop", processes::isEmpty);
+        await(Guarantee.I_STOP_ENDS, "all servers stop", processes::isEmpty);
     }
 
     /// Waits until the voters are the servers that are to run, and all of them are in sync.
     private void awaitVoters() {
-        await("I-TEMPORARY", "the running servers are the voters", () -> {
+        await(Guarantee.I_TEMPORARY, "the running servers are the voters", () -> {
             List<ServerId> voters = List.copyOf(wanted);
             return processes.keySet().equals(wanted)
                     && processes.values().stream()
@@ -248,11 +260,11 @@ public final class SupervisorRun {
         });
     }
 
-    private void await(String invariant, String what, BooleanSupplier condition) {
+    private void await(Guarantee invariant, String what, BooleanSupplier condition) {
         long deadlineMillis = nowMillis() + SETTLE_MILLIS;
         while (!condition.getAsBoolean()) {
             if (nowMillis() > deadlineMillis) {
-                throw new InvariantViolation(invariant, "timed out waiting until %s", what);
+                throw invariant.violation("timed out waiting until %s", what);
             }
             pass(STEP_MILLIS);
         }

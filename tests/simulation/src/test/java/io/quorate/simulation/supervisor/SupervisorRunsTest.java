@@ -3,7 +3,8 @@ package io.quorate.simulation.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Runs;
+import io.quorate.simulation.report.Violations;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,13 +13,13 @@ import org.junit.jupiter.api.Test;
 final class SupervisorRunsTest {
     @Test
     @NotQuick
-    void stopsKeepTheQuorumAndTemporaryVotersJoinAndLeave() {
+    void stopsKeepTheQuorumAndTemporaryVotersJoinAndLeave() throws InterruptedException {
         assertPass(8);
     }
 
     @Test
     @Tag("long")
-    void stopsKeepTheQuorumInManyRuns() {
+    void stopsKeepTheQuorumInManyRuns() throws InterruptedException {
         assertPass(500);
     }
 
@@ -32,15 +33,8 @@ final class SupervisorRunsTest {
         assertThat(second.counters().counts()).isEqualTo(first.counters().counts());
     }
 
-    private static void assertPass(int seeds) {
-        Counters all = new Counters();
-        for (int seed = 1; seed <= seeds; seed++) {
-            SupervisorRun run = SupervisorRun.of(seed);
-            if (run.failure() != null) {
-                throw new AssertionError("seed " + seed + " fails after\n" + run.journal(), run.failure());
-            }
-            all.add(run.counters());
-        }
+    private static void assertPass(int seeds) throws InterruptedException {
+        Runs<SupervisorRun> all = Violations.assertPass(SupervisorRun::of, 1, seeds, SupervisorRun::journal);
         assertThat(List.of(
                         SupervisorRun.JOINED,
                         SupervisorRun.LEFT,
@@ -48,6 +42,6 @@ final class SupervisorRunsTest {
                         SupervisorRun.SPARED,
                         SupervisorRun.ALL_STOPPED,
                         SupervisorRun.WAITED))
-                .allMatch(situation -> all.get(situation) > 0);
+                .allMatch(situation -> all.count(situation) > 0);
     }
 }

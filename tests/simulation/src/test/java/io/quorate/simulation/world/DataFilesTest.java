@@ -4,6 +4,7 @@ import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorate.model.ServerId;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +29,6 @@ class DataFilesTest {
         disk.rename(DAMAGED, SET_ASIDE);
         assertThatCode(() -> found.checkKeptOn(disk, SERVER)).doesNotThrowAnyException();
         disk.delete(SET_ASIDE);
-        assertViolates("I-SET-ASIDE", () -> found.checkKeptOn(disk, SERVER));
+        assertViolates(Guarantee.I_SET_ASIDE, () -> found.checkKeptOn(disk, SERVER));
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.model.Stat;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.tree.TreeBuilder;
 import java.nio.charset.StandardCharsets;
@@ -102,9 +103,7 @@ class ChildrenPageTest {
     @Test
     void aPageCannotBeWatched() {
         service.create("/p");
-        assertThat(service.read(InMemoryServer.watching(OpCode.GET_CHILDREN, "/p" + PAGES))
-                        .error())
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertRead(InMemoryServer.watching(OpCode.GET_CHILDREN, "/p" + PAGES), ErrorCode.BAD_ARGUMENTS);
         assertThat(service.watches.count()).isZero();
     }
 
@@ -114,7 +113,7 @@ class ChildrenPageTest {
         for (OpCode op : List.of(OpCode.EXISTS, OpCode.GET_DATA)) {
             assertThat(read(op, "/p" + PAGES).error()).isEqualTo(ErrorCode.NO_NODE);
         }
-        assertThat(service.errorOf(delete("/p" + PAGES))).isEqualTo(ErrorCode.NO_NODE);
+        service.assertWrite(delete("/p" + PAGES), ErrorCode.NO_NODE);
         assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "/a/b").error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "/").error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "x").error()).isEqualTo(ErrorCode.NO_NODE);
@@ -132,8 +131,8 @@ class ChildrenPageTest {
     void pagesCanBeReadInAMultiRead() {
         service.create("/p").create("/p/a");
         Request.Watchable page = new Request.Watchable(OpCode.GET_CHILDREN, "/p" + PAGES, false);
-        Response.Multi answer = (Response.Multi) service.read(new Request.Multi(OpCode.MULTI_READ, List.of(page)))
-                .response();
+        Response.Multi answer =
+                (Response.Multi) service.read(Requests.multiRead(page)).response();
         assertThat(answer.results().getFirst().body()).isEqualTo(new Response.Names(List.of("a")));
     }
 

@@ -16,6 +16,7 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
 import java.util.List;
@@ -60,10 +61,8 @@ class CreateTest {
         service.create("/p", ONLY_READ);
 
         assertThat(createWith("/p/..", ONLY_READ, 0)).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.as(LOCALHOST, SUPER).errorOf(createRequest("/p/..", 0)))
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.as(LOCALHOST, SUPER).errorOf(createRequest("/p/c", 0)))
-                .isEqualTo(ErrorCode.OK);
+        service.as(LOCALHOST, SUPER).assertWrite(createRequest("/p/..", 0), ErrorCode.BAD_ARGUMENTS);
+        service.as(LOCALHOST, SUPER).assertWrite(createRequest("/p/c", 0), ErrorCode.OK);
     }
 
     @ParameterizedTest
@@ -81,15 +80,15 @@ class CreateTest {
     void thePathIsFullyValidatedOnlyAfterTheParentIsFound(String path, ErrorCode error) {
         service.create("/a");
 
-        assertThat(service.errorOf(createRequest(path, 0))).isEqualTo(error);
+        service.assertWrite(createRequest(path, 0), error);
     }
 
     @Test
     void anEphemeralZnodeExistsButCannotHaveChildren() {
         service.createEphemeral("/e");
 
-        assertThat(service.errorOf(createRequest("/e/c", 0))).isEqualTo(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
-        assertThat(service.errorOf(createRequest("/e", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
+        service.assertWrite(createRequest("/e/c", 0), ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
+        service.assertWrite(createRequest("/e", 0), ErrorCode.NODE_EXISTS);
     }
 
     // ---- flags
@@ -120,8 +119,8 @@ class CreateTest {
     void onlyTheFlagsOfAnOperationAreAccepted(OpCode op, int flags, ErrorCode error) {
         Request request = new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, 1);
 
-        assertThat(service.errorOf(request)).isEqualTo(error);
-        assertThat(service.errorOf(InMemoryServer.multi(request))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(request, error);
+        service.assertWrite(Requests.multi(request), ErrorCode.OK);
     }
 
     @ParameterizedTest
@@ -140,10 +139,9 @@ class CreateTest {
     void theTtlIsValidatedIfExtendedTypesAreEnabled(OpCode op, int flags, long ttl, ErrorCode error) {
         service.settings = new WriteSettings(true, false);
 
-        assertThat(service.errorOf(new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, ttl)))
-                .isEqualTo(error);
-        assertThat(service.errorOf(new Request.Create(op, "", null, List.copyOf(Acl.OPEN), flags, ttl)))
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, ttl), error);
+        service.assertWrite(
+                new Request.Create(op, "", null, List.copyOf(Acl.OPEN), flags, ttl), ErrorCode.BAD_ARGUMENTS);
     }
 
     /// The expected txns are ZooKeeper's: the operation takes precedence on its own, and the flags do in a
@@ -164,9 +162,8 @@ class CreateTest {
         Request request = new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, 60_000);
 
         assertThat(op(service.prepare(request))).isEqualTo(alone);
-        Txn.Create member = (Txn.Create) ((Txn.Multi) service.prepare(InMemoryServer.multi(request)))
-                .txns()
-                .getFirst();
+        Txn.Create member = (Txn.Create)
+                ((Txn.Multi) service.prepare(Requests.multi(request))).txns().getFirst();
         assertThat(member.type()).isEqualTo(inMulti);
         assertThat(member.ephemeral()).isEqualTo(inMulti == OpCode.CREATE && flags == 3);
         assertThat(member.path().length()).isEqualTo(flags == 2 || flags == 3 ? 12 : 2);
@@ -230,7 +227,7 @@ class CreateTest {
     void aLocalSessionCannotCreateEphemerals() {
         service.inLocalSession(new SessionId(0xB0B));
         for (int flags : new int[] {1, 3}) {
-            assertThat(service.errorOf(createRequest("/e", flags))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
+            service.assertWrite(createRequest("/e", flags), ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
             assertThat(service.errorOf(createRequest("no path", flags)))
                     .as("checked before the path")
                     .isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);

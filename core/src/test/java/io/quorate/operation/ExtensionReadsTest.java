@@ -9,6 +9,7 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -139,8 +140,8 @@ class ExtensionReadsTest {
 
     @Test
     void onlyKeeperClientsMayUseListRecursiveInAMultiRead() {
-        Request.Multi multi = new Request.Multi(OpCode.MULTI_READ, List.of(new Request.ListRecursive("/p", 2)));
-        assertThat(service.read(multi).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        Request.Multi multi = Requests.multiRead(new Request.ListRecursive("/p", 2));
+        service.assertRead(multi, ErrorCode.MARSHALLING_ERROR);
         assertThat(service.asKeeperClient().read(multi).response())
                 .isEqualTo(new Response.MultiRead(List.of(new Response.Result(
                         OpCode.LIST_RECURSIVE, ErrorCode.OK, new Response.Names(List.of("/p/c", "/p/e"))))));
@@ -150,11 +151,11 @@ class ExtensionReadsTest {
     void standaloneChecksAreReads() {
         Stat stat = service.znode("/p").stat();
         assertThat(service.read(new Request.CheckNotExists("/q", -1))).isEqualTo(OperationResult.empty());
-        assertThat(service.read(new Request.CheckNotExists("/p", -1)).error()).isEqualTo(ErrorCode.NODE_EXISTS);
-        assertThat(service.read(new Request.CheckNotExists(null, -1)).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertRead(new Request.CheckNotExists("/p", -1), ErrorCode.NODE_EXISTS);
+        service.assertRead(new Request.CheckNotExists(null, -1), ErrorCode.BAD_ARGUMENTS);
         assertThat(service.read(new Request.CheckStat("/p", 0, stat))).isEqualTo(OperationResult.empty());
-        assertThat(service.read(new Request.CheckStat("/p/x", 0, stat)).error()).isEqualTo(ErrorCode.BAD_VERSION);
-        assertThat(service.read(new Request.CheckStat("/q", 0, stat)).error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.read(new Request.CheckStat(null, 0, stat)).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertRead(new Request.CheckStat("/p/x", 0, stat), ErrorCode.BAD_VERSION);
+        service.assertRead(new Request.CheckStat("/q", 0, stat), ErrorCode.NO_NODE);
+        service.assertRead(new Request.CheckStat(null, 0, stat), ErrorCode.BAD_ARGUMENTS);
     }
 }

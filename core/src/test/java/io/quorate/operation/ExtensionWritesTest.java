@@ -5,8 +5,10 @@ import static io.quorate.operation.InMemoryServer.createIfNotExistsRequest;
 import static io.quorate.operation.InMemoryServer.createRequest;
 import static io.quorate.operation.InMemoryServer.delete;
 import static io.quorate.operation.InMemoryServer.grant;
-import static io.quorate.operation.InMemoryServer.multi;
 import static io.quorate.operation.InMemoryServer.setData;
+import static io.quorate.protocol.client.Requests.multi;
+import static io.quorate.protocol.client.Response.Result.failed;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -18,6 +20,7 @@ import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -59,20 +62,12 @@ class ExtensionWritesTest {
         return new Txn.Delete(OpCode.DELETE, path);
     }
 
-    private static Txn failure(ErrorCode error) {
-        return new Txn.Failed(error);
-    }
-
     private static Response.Result ok(OpCode op) {
         return new Response.Result(op, ErrorCode.OK, new Response.Empty());
     }
 
     private static Response.Result ok(OpCode op, String path) {
         return new Response.Result(op, ErrorCode.OK, new Response.Path(path));
-    }
-
-    private static Response.Result failed(ErrorCode error) {
-        return Response.Result.failed(error);
     }
 
     // ---- createIfNotExists
@@ -98,7 +93,7 @@ class ExtensionWritesTest {
     void createIfNotExistsLeavesAnExistingZnodeUnchanged() {
         service.create("/a").execute(setData("/a", -1));
         Stat before = service.znode("/a").stat();
-        assertThat(service.prepare(createIfNotExistsRequest("/a", 0))).isEqualTo(new Txn.Multi(List.of(noOp("/a"))));
+        service.assertPrepares(createIfNotExistsRequest("/a", 0), new Txn.Multi(List.of(noOp("/a"))));
 
         assertThat(service.write(createIfNotExistsRequest("/a", 0)))
                 .isEqualTo(OperationResult.of(new Response.Path("/a")));
@@ -108,9 +103,9 @@ class ExtensionWritesTest {
     @Test
     void sequentialCreateIfNotExistsIsABadArgument() {
         service.create("/q");
-        assertThat(service.errorOf(createIfNotExistsRequest("/q/n", 2))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(createIfNotExistsRequest("/q/n", 3))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(createIfNotExistsRequest("/missing/n", 2))).isEqualTo(ErrorCode.NO_NODE);
+        service.assertWrite(createIfNotExistsRequest("/q/n", 2), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(createIfNotExistsRequest("/q/n", 3), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(createIfNotExistsRequest("/missing/n", 2), ErrorCode.NO_NODE);
         assertThat(service.znode("/q").stat().numChildren()).isZero();
     }
 
@@ -118,22 +113,21 @@ class ExtensionWritesTest {
     void createIfNotExistsHasTheOtherErrorsOfCreate() {
         service.create("/closed", EVERYTHING_BUT_READ).create("/shut", grant(Acl.READ, Identity.ANYONE));
         service.create("/shut2").createEphemeral("/e");
-        assertThat(service.errorOf(createIfNotExistsRequest("/missing/a", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(createIfNotExistsRequest("/shut/a", 0))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(createIfNotExistsRequest("/e/a", 0)))
-                .isEqualTo(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
-        assertThat(service.errorOf(createIfNotExistsRequest("/a//b", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(createIfNotExistsRequest("/a/", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(createIfNotExistsRequest("a", 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(createIfNotExistsRequest("/c", 4))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(createIfNotExistsRequest(null, 0))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        service.assertWrite(createIfNotExistsRequest("/missing/a", 0), ErrorCode.NO_NODE);
+        service.assertWrite(createIfNotExistsRequest("/shut/a", 0), ErrorCode.NO_AUTH);
+        service.assertWrite(createIfNotExistsRequest("/e/a", 0), ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
+        service.assertWrite(createIfNotExistsRequest("/a//b", 0), ErrorCode.NO_NODE);
+        service.assertWrite(createIfNotExistsRequest("/a/", 0), ErrorCode.NO_NODE);
+        service.assertWrite(createIfNotExistsRequest("a", 0), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(createIfNotExistsRequest("/c", 4), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(createIfNotExistsRequest(null, 0), ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
     void aLocalSessionCannotCreateEphemerals() {
         service.inLocalSession(new SessionId(0xB0B));
-        assertThat(service.errorOf(createIfNotExistsRequest("/e", 1))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
-        assertThat(service.errorOf(createIfNotExistsRequest("/a", 0))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createIfNotExistsRequest("/e", 1), ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
+        service.assertWrite(createIfNotExistsRequest("/a", 0), ErrorCode.OK);
         assertThat(Operations.needsGlobalSession(createIfNotExistsRequest("/e", 1)))
                 .isTrue();
         assertThat(Operations.needsGlobalSession(multi(createIfNotExistsRequest("/e", 3))))
@@ -147,7 +141,7 @@ class ExtensionWritesTest {
     @Test
     void tryRemoveRemoves() {
         service.create("/a");
-        assertThat(service.prepare(tryRemove("/a", 0))).isEqualTo(removal("/a"));
+        service.assertPrepares(tryRemove("/a", 0), removal("/a"));
         assertThat(service.write(tryRemove("/a", 0))).isEqualTo(OperationResult.empty());
         assertThat(service.tree.find("/a")).isNull();
     }
@@ -165,11 +159,11 @@ class ExtensionWritesTest {
     @Test
     void tryRemoveNeedsPermissionOnTheParent() {
         service.create("/a", EVERYTHING_BUT_DELETE).create("/a/b");
-        assertThat(service.errorOf(tryRemove("/a/b", -1))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(tryRemove("/a/missing", -1))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(tryRemove("/zookeeper", -1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(tryRemove("/a/", -1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(tryRemove(null, -1))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        service.assertWrite(tryRemove("/a/b", -1), ErrorCode.NO_AUTH);
+        service.assertWrite(tryRemove("/a/missing", -1), ErrorCode.NO_AUTH);
+        service.assertWrite(tryRemove("/zookeeper", -1), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(tryRemove("/a/", -1), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(tryRemove(null, -1), ErrorCode.MARSHALLING_ERROR);
     }
 
     // ---- removeRecursive
@@ -177,9 +171,9 @@ class ExtensionWritesTest {
     @Test
     void aSubtreeIsDeletedLeavesFirst() {
         service.create("/t").create("/t/a").create("/t/a/x").create("/t/b").create("/u");
-        assertThat(service.prepare(removeRecursive("/t", NO_LIMIT)))
-                .isEqualTo(new Txn.Multi(
-                        List.of(removal("/t/a/x"), removal("/t/a"), removal("/t/b"), removal("/t"), noOp("/t"))));
+        service.assertPrepares(
+                removeRecursive("/t", NO_LIMIT),
+                new Txn.Multi(List.of(removal("/t/a/x"), removal("/t/a"), removal("/t/b"), removal("/t"), noOp("/t"))));
 
         assertThat(service.write(removeRecursive("/t", 4))).isEqualTo(OperationResult.empty());
         assertThat(service.tree.find("/t")).isNull();
@@ -188,17 +182,17 @@ class ExtensionWritesTest {
 
     @Test
     void removingAMissingSubtreeIsANoOp() {
-        assertThat(service.prepare(removeRecursive("/t/a", 0))).isEqualTo(new Txn.Multi(List.of(noOp("/t/a"))));
+        service.assertPrepares(removeRecursive("/t/a", 0), new Txn.Multi(List.of(noOp("/t/a"))));
         assertThat(service.write(removeRecursive("/t", 0))).isEqualTo(OperationResult.empty());
     }
 
     @Test
     void aSubtreeOverTheLimitIsNotDeleted() {
         service.create("/t").create("/t/a").create("/t/b");
-        assertThat(service.errorOf(removeRecursive("/t", 2))).isEqualTo(ErrorCode.NOT_EMPTY);
-        assertThat(service.errorOf(removeRecursive("/t/a", 0))).isEqualTo(ErrorCode.NOT_EMPTY);
-        assertThat(service.errorOf(removeRecursive("/t/a", 1))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(removeRecursive("/t", 2))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(removeRecursive("/t", 2), ErrorCode.NOT_EMPTY);
+        service.assertWrite(removeRecursive("/t/a", 0), ErrorCode.NOT_EMPTY);
+        service.assertWrite(removeRecursive("/t/a", 1), ErrorCode.OK);
+        service.assertWrite(removeRecursive("/t", 2), ErrorCode.OK);
     }
 
     /// A txn that some server could not read would stop the ensemble.
@@ -212,10 +206,10 @@ class ExtensionWritesTest {
         assertThat(service.prepareWithin(needed, removeRecursive("/t", NO_LIMIT)))
                 .isInstanceOf(Txn.Multi.class);
         assertThat(service.prepareWithin(needed - 1, removeRecursive("/t", NO_LIMIT)))
-                .isEqualTo(failure(ErrorCode.NOT_EMPTY));
+                .isEqualTo(new Txn.Failed(ErrorCode.NOT_EMPTY));
         // Each operation fits into a txn, but not both together.
         assertThat(service.prepareWithin(needed, multi(createRequest("/other", 0), removeRecursive("/t", NO_LIMIT))))
-                .isEqualTo(failure(ErrorCode.MARSHALLING_ERROR));
+                .isEqualTo(new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     @Test
@@ -224,13 +218,12 @@ class ExtensionWritesTest {
                 .create("/t/a", EVERYTHING_BUT_DELETE)
                 .create("/t/a/x")
                 .create("/t/b", EVERYTHING_BUT_DELETE);
-        assertThat(service.errorOf(removeRecursive("/t", NO_LIMIT))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(removeRecursive("/t/a/x", NO_LIMIT))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(removeRecursive("/t", 3))).isEqualTo(ErrorCode.NOT_EMPTY);
+        service.assertWrite(removeRecursive("/t", NO_LIMIT), ErrorCode.NO_AUTH);
+        service.assertWrite(removeRecursive("/t/a/x", NO_LIMIT), ErrorCode.NO_AUTH);
+        service.assertWrite(removeRecursive("/t", 3), ErrorCode.NOT_EMPTY);
         // As with delete, the ACL of a leaf does not matter.
-        assertThat(service.errorOf(removeRecursive("/t/b", NO_LIMIT))).isEqualTo(ErrorCode.OK);
-        assertThat(service.as(InMemoryServer.SUPER).errorOf(removeRecursive("/t", NO_LIMIT)))
-                .isEqualTo(ErrorCode.OK);
+        service.assertWrite(removeRecursive("/t/b", NO_LIMIT), ErrorCode.OK);
+        service.as(InMemoryServer.SUPER).assertWrite(removeRecursive("/t", NO_LIMIT), ErrorCode.OK);
     }
 
     @Test
@@ -240,8 +233,8 @@ class ExtensionWritesTest {
                     .as(path)
                     .isEqualTo(ErrorCode.BAD_ARGUMENTS);
         }
-        assertThat(service.errorOf(removeRecursive("/a/../b", NO_LIMIT))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(removeRecursive(null, NO_LIMIT))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        service.assertWrite(removeRecursive("/a/../b", NO_LIMIT), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(removeRecursive(null, NO_LIMIT), ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
@@ -259,8 +252,7 @@ class ExtensionWritesTest {
         assertThat(service.tree.ephemeralsOf(InMemoryServer.SESSION).isEmpty()).isTrue();
         assertThat(service.tree.containers().isEmpty()).isTrue();
         assertThat(new String(
-                        service.znode("/zookeeper/quota/t/zookeeper_stats").data(),
-                        java.nio.charset.StandardCharsets.UTF_8))
+                        service.znode("/zookeeper/quota/t/zookeeper_stats").data(), UTF_8))
                 .startsWith("count=0,");
         service.execute(removeRecursive("/zookeeper/quota/t", NO_LIMIT));
         assertThat(service.tree.find(limits)).isNull();
@@ -321,7 +313,7 @@ class ExtensionWritesTest {
         service.create("/x").create("/y");
         var result = service.tree
                 .apply(
-                        new io.quorate.protocol.txn.TxnHeader(
+                        new TxnHeader(
                                 InMemoryServer.SESSION, 1, service.tree.zxid().next(), 5),
                         service.prepare(multi(delete("/x"), delete("/y"))))
                 .result();
@@ -336,9 +328,9 @@ class ExtensionWritesTest {
                 removeRecursive(null, 1),
                 checkNotExists(null, 0),
                 createIfNotExistsRequest(null, 0))) {
-            assertThat(service.errorOf(multi(createRequest("/a", 0), request))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+            service.assertWrite(multi(createRequest("/a", 0), request), ErrorCode.MARSHALLING_ERROR);
         }
-        assertThat(service.errorOf(multi(new Request.ListRecursive("/", 1)))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        service.assertWrite(multi(new Request.ListRecursive("/", 1)), ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test

@@ -3,10 +3,10 @@ package io.quorate.operation;
 import static io.quorate.operation.InMemoryServer.createIfNotExistsRequest;
 import static io.quorate.operation.InMemoryServer.createRequest;
 import static io.quorate.operation.InMemoryServer.delete;
-import static io.quorate.operation.InMemoryServer.multi;
 import static io.quorate.operation.InMemoryServer.pathOnly;
 import static io.quorate.operation.InMemoryServer.setData;
 import static io.quorate.operation.InMemoryServer.watching;
+import static io.quorate.protocol.client.Requests.multi;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,13 +77,14 @@ class FeatureNodesTest {
         assertThat(readError(OpCode.GET_DATA, FLAGS)).isEqualTo(ErrorCode.NO_NODE);
         assertThat(readError(OpCode.EXISTS, "/keeper")).isEqualTo(ErrorCode.NO_NODE);
         service.settings = WriteSettings.DEFAULT;
-        assertThat(service.errorOf(createRequest("/keeper", 0))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createRequest("/keeper", 0), ErrorCode.OK);
     }
 
     @Test
     void everyReadShowsThem() {
-        assertThat(service.read(watching(OpCode.GET_CHILDREN, "/keeper")).response())
-                .isEqualTo(new Response.Names(List.of("api_version", "feature_flags", "max_request_size")));
+        service.assertRead(
+                watching(OpCode.GET_CHILDREN, "/keeper"),
+                new Response.Names(List.of("api_version", "feature_flags", "max_request_size")));
         Response.StatOnly stat = (Response.StatOnly)
                 service.read(watching(OpCode.EXISTS, "/keeper")).response();
         assertThat(stat.stat().numChildren()).isEqualTo(3);
@@ -91,19 +92,17 @@ class FeatureNodesTest {
         Response.AclAndStat acl = (Response.AclAndStat)
                 service.read(pathOnly(OpCode.GET_ACL, FLAGS)).response();
         assertThat(acl.acl()).isEqualTo(Acl.READ_ONLY);
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/keeper"))
-                        .response())
-                .isEqualTo(new Response.Count(3));
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/keeper"), new Response.Count(3));
         assertThat(readError(OpCode.GET_DATA, "/keeper/other")).isEqualTo(ErrorCode.NO_NODE);
         assertThat(readError(OpCode.GET_DATA, "/keeperx")).isEqualTo(ErrorCode.NO_NODE);
     }
 
     @Test
     void theRootDoesNotListThem() {
-        assertThat(service.read(watching(OpCode.GET_CHILDREN, "/")).response())
-                .isEqualTo(new Response.Names(List.of("zookeeper")));
-        assertThat(service.read(new Request.ListRecursive("/", 100)).response())
-                .isEqualTo(new Response.Names(List.of("/zookeeper", "/zookeeper/config", "/zookeeper/quota")));
+        service.assertRead(watching(OpCode.GET_CHILDREN, "/"), new Response.Names(List.of("zookeeper")));
+        service.assertRead(
+                new Request.ListRecursive("/", 100),
+                new Response.Names(List.of("/zookeeper", "/zookeeper/config", "/zookeeper/quota")));
     }
 
     @Test
@@ -135,7 +134,7 @@ class FeatureNodesTest {
 
     @Test
     void similarNamesCanBeCreated() {
-        assertThat(service.errorOf(createRequest("/keepers", 0))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createRequest("/keepers", 0), ErrorCode.OK);
         assertThat(InMemoryServer.path(service.write(createRequest("/keeper", 2))))
                 .isEqualTo("/keeper0000000001");
     }
@@ -147,11 +146,10 @@ class FeatureNodesTest {
         service.create("/keeper").create("/keeper/mine");
         service.settings = new WriteSettings(false, false, true);
 
-        assertThat(service.read(watching(OpCode.GET_CHILDREN, "/keeper")).response())
-                .isEqualTo(new Response.Names(List.of("mine")));
+        service.assertRead(watching(OpCode.GET_CHILDREN, "/keeper"), new Response.Names(List.of("mine")));
         assertThat(readError(OpCode.GET_DATA, FLAGS)).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(createRequest("/keeper/more", 0))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(new Request.RemoveRecursive("/keeper", -1))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createRequest("/keeper/more", 0), ErrorCode.OK);
+        service.assertWrite(new Request.RemoveRecursive("/keeper", -1), ErrorCode.OK);
         assertThat(readError(OpCode.GET_DATA, FLAGS)).isEqualTo(ErrorCode.OK);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.operation;
 
+import static io.quorate.protocol.client.Requests.multi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -140,6 +141,29 @@ final class InMemoryServer {
                 new ReadContext(tree, watches, recent, AuthSettings.DEFAULT, features, maxTxnBytes, reads));
     }
 
+    void assertPrepares(Request request, Txn expected) {
+        assertThat(prepare(request)).isEqualTo(expected);
+    }
+
+    void assertWrite(Request request, ErrorCode expected) {
+        assertError(write(request), expected);
+    }
+
+    void assertRead(Request request, ErrorCode expected) {
+        assertError(read(request), expected);
+    }
+
+    void assertRead(Request request, Response expected) {
+        assertThat(read(request)).isEqualTo(OperationResult.of(expected));
+    }
+
+    private static void assertError(OperationResult result, ErrorCode expected) {
+        assertThat(result.error()).isEqualTo(expected);
+        if (expected != ErrorCode.OK) {
+            assertThat(result).isEqualTo(OperationResult.failed(expected));
+        }
+    }
+
     // ---- test data
 
     InMemoryServer create(String path) {
@@ -191,10 +215,6 @@ final class InMemoryServer {
 
     static Request check(String path, int version) {
         return new Request.Check(path, version);
-    }
-
-    static Request multi(Request... operations) {
-        return new Request.Multi(OpCode.MULTI, List.of(operations));
     }
 
     static Request watching(OpCode op, String path) {

@@ -5,12 +5,14 @@ import static io.quorate.operation.InMemoryServer.create2Request;
 import static io.quorate.operation.InMemoryServer.createRequest;
 import static io.quorate.operation.InMemoryServer.delete;
 import static io.quorate.operation.InMemoryServer.grant;
-import static io.quorate.operation.InMemoryServer.multi;
 import static io.quorate.operation.InMemoryServer.setData;
+import static io.quorate.protocol.client.Requests.multi;
+import static io.quorate.protocol.client.Response.Result.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -60,9 +62,9 @@ class MultiTest {
         service.inLocalSession(new SessionId(0xB0B));
         assertThat(service.results(createRequest("/a", 0), createRequest("/b", 1), createRequest("/c", 0)))
                 .containsExactly(
-                        Response.Result.failed(ErrorCode.OK),
-                        Response.Result.failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION),
-                        Response.Result.failed(ErrorCode.RUNTIME_INCONSISTENCY));
+                        failed(ErrorCode.OK),
+                        failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION),
+                        failed(ErrorCode.RUNTIME_INCONSISTENCY));
         assertThat(service.tree.find("/a")).isNull();
     }
 
@@ -92,19 +94,20 @@ class MultiTest {
 
         assertThat(results)
                 .containsExactly(
-                        Response.Result.failed(ErrorCode.OK),
-                        Response.Result.failed(ErrorCode.OK),
-                        Response.Result.failed(ErrorCode.BAD_VERSION),
-                        Response.Result.failed(ErrorCode.RUNTIME_INCONSISTENCY),
-                        Response.Result.failed(ErrorCode.RUNTIME_INCONSISTENCY));
+                        failed(ErrorCode.OK),
+                        failed(ErrorCode.OK),
+                        failed(ErrorCode.BAD_VERSION),
+                        failed(ErrorCode.RUNTIME_INCONSISTENCY),
+                        failed(ErrorCode.RUNTIME_INCONSISTENCY));
         assertThat(service.tree.find("/a")).isNull();
         assertThat(service.zxid()).isEqualTo(before.next());
     }
 
     @Test
     void theTxnOfAFailureKeepsWhatWasPreparedBeforeIt() {
-        assertThat(service.prepare(multi(createRequest("/a", 0), delete("/missing"), delete("/a"))))
-                .isEqualTo(new Txn.Multi(List.of(
+        service.assertPrepares(
+                multi(createRequest("/a", 0), delete("/missing"), delete("/a")),
+                new Txn.Multi(List.of(
                         service.prepare(createRequest("/a", 0)),
                         new Txn.Failed(ErrorCode.NO_NODE),
                         new Txn.Failed(ErrorCode.RUNTIME_INCONSISTENCY))));
@@ -112,11 +115,10 @@ class MultiTest {
 
     @Test
     void anAclSetByAnEarlierOperationIsEnforced() {
-        Request closed = new Request.Create(
-                OpCode.CREATE, "/p", null, List.of(grant(Acl.READ, io.quorate.model.Identity.ANYONE)), 0, 0);
+        Request closed = new Request.Create(OpCode.CREATE, "/p", null, List.of(grant(Acl.READ, Identity.ANYONE)), 0, 0);
 
         assertThat(service.results(closed, createRequest("/p/c", 0)))
-                .containsExactly(Response.Result.failed(ErrorCode.OK), Response.Result.failed(ErrorCode.NO_AUTH));
+                .containsExactly(failed(ErrorCode.OK), failed(ErrorCode.NO_AUTH));
     }
 
     @Test
@@ -137,15 +139,15 @@ class MultiTest {
                 new Request.DeleteContainer("/c"));
 
         assertThat(strangers)
-                .allSatisfy(stranger -> assertThat(service.write(multi(createRequest("/a", 0), stranger)))
-                        .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR)));
+                .allSatisfy(stranger ->
+                        service.assertWrite(multi(createRequest("/a", 0), stranger), ErrorCode.MARSHALLING_ERROR));
         assertThat(service.tree.find("/a")).isNull();
     }
 
     @Test
     void aNullPathFailsTheWholeMultiEvenAfterAFailure() {
-        assertThat(service.write(multi(new Request.Check("/missing", 0), new Request.Delete(null, -1))))
-                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
+        service.assertWrite(
+                multi(new Request.Check("/missing", 0), new Request.Delete(null, -1)), ErrorCode.MARSHALLING_ERROR);
     }
 
     /// Each member fits into a txn, but together they are too large for a log record.
@@ -155,8 +157,7 @@ class MultiTest {
         for (int i = 0; i < 3; i++) {
             creations.add(new Request.SetData("/zookeeper", new byte[800_000], -1));
         }
-        assertThat(service.write(new Request.Multi(OpCode.MULTI, creations)))
-                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
+        service.assertWrite(new Request.Multi(OpCode.MULTI, creations), ErrorCode.MARSHALLING_ERROR);
     }
 
     /// Preparing a multi applies its operations and caches the outcome. The cached outcome must equal a fresh
@@ -164,7 +165,7 @@ class MultiTest {
     @Test
     void theCachedOutcomeEqualsApplyingTheTxn() {
         service.create("/a").create("/a/b").create("/a/b/c");
-        Request.Multi multi = (Request.Multi) multi(
+        Request.Multi multi = multi(
                 createRequest("/n", 0),
                 new Request.RemoveRecursive("/a", 10),
                 setData("/n", -1),

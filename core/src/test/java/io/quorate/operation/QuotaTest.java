@@ -4,7 +4,7 @@ import static io.quorate.operation.InMemoryServer.LOCALHOST;
 import static io.quorate.operation.InMemoryServer.createRequest;
 import static io.quorate.operation.InMemoryServer.delete;
 import static io.quorate.operation.InMemoryServer.grant;
-import static io.quorate.operation.InMemoryServer.multi;
+import static io.quorate.protocol.client.Requests.multi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,24 +58,24 @@ class QuotaTest {
     @Test
     void theLimitItselfMayBeReached() {
         limit("countHardLimit=3");
-        assertThat(service.errorOf(createRequest("/q/a", 0))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(createRequest("/q/b", 0))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(createRequest("/q/c", 0))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
+        service.assertWrite(createRequest("/q/a", 0), ErrorCode.OK);
+        service.assertWrite(createRequest("/q/b", 0), ErrorCode.OK);
+        service.assertWrite(createRequest("/q/c", 0), ErrorCode.QUOTA_EXCEEDED);
         service.execute(delete("/q/a"));
-        assertThat(service.errorOf(createRequest("/q/c", 0))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createRequest("/q/c", 0), ErrorCode.OK);
         assertThat(service.warnings).containsExactly("Quota exceeded: /q [current count=4, hardCountLimit=3]");
     }
 
     @Test
     void aSizeChangeIsRejectedIfTheResultExceedsTheLimit() {
         limit("byteHardLimit=10");
-        assertThat(service.errorOf(setData("/q", 10, -1))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(setData("/q", 11, -1))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
+        service.assertWrite(setData("/q", 10, -1), ErrorCode.OK);
+        service.assertWrite(setData("/q", 11, -1), ErrorCode.QUOTA_EXCEEDED);
         service.execute(
                 new Request.SetData("/zookeeper/quota/q/zookeeper_limits", "byteHardLimit=5".getBytes(UTF_8), -1));
-        assertThat(service.errorOf(setData("/q", 6, -1))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
-        assertThat(service.errorOf(setData("/q", 10, -1))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(setData("/q", 5, -1))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(setData("/q", 6, -1), ErrorCode.QUOTA_EXCEEDED);
+        service.assertWrite(setData("/q", 10, -1), ErrorCode.OK);
+        service.assertWrite(setData("/q", 5, -1), ErrorCode.OK);
         assertThat(service.warnings)
                 .containsExactly(
                         "Quota exceeded: /q [current bytes=11, hardByteLimit=10]",
@@ -111,19 +111,19 @@ class QuotaTest {
     @Test
     void theQuotaIsTheLastThingChecked() {
         limit("countHardLimit=1");
-        assertThat(service.errorOf(createRequest("/q/.", 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(createRequest("/q/a/b", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(createRequest("/q", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
+        service.assertWrite(createRequest("/q/.", 0), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(createRequest("/q/a/b", 0), ErrorCode.NO_NODE);
+        service.assertWrite(createRequest("/q", 0), ErrorCode.NODE_EXISTS);
         service.execute(new Request.SetAcl("/q", List.of(grant(Acl.READ, Identity.ANYONE)), -1));
-        assertThat(service.as(LOCALHOST).errorOf(createRequest("/q/a", 0))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(setData("/q", 9, -1))).isEqualTo(ErrorCode.NO_AUTH);
+        service.as(LOCALHOST).assertWrite(createRequest("/q/a", 0), ErrorCode.NO_AUTH);
+        service.assertWrite(setData("/q", 9, -1), ErrorCode.NO_AUTH);
     }
 
     @Test
     void theVersionIsCheckedAfterTheQuota() {
         limit("byteHardLimit=1");
-        assertThat(service.errorOf(setData("/q", 2, 77))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
-        assertThat(service.errorOf(setData("/q", 1, 77))).isEqualTo(ErrorCode.BAD_VERSION);
+        service.assertWrite(setData("/q", 2, 77), ErrorCode.QUOTA_EXCEEDED);
+        service.assertWrite(setData("/q", 1, 77), ErrorCode.BAD_VERSION);
     }
 
     @Test
@@ -148,14 +148,11 @@ class QuotaTest {
         limit("count=5");
         String usage = "/zookeeper/quota/q/zookeeper_stats";
 
-        assertThat(service.errorOf(createRequest("/zookeeper/quota/zookeeper_limits", 0)))
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(createRequest("/zookeeper/zookeeper_limits", 0)))
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(new Request.SetData(usage, new byte[] {'?'}, -1)))
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(new Request.SetData(usage, null, -1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(new Request.SetData(usage, new byte[0], -1))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createRequest("/zookeeper/quota/zookeeper_limits", 0), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(createRequest("/zookeeper/zookeeper_limits", 0), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.SetData(usage, new byte[] {'?'}, -1), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.SetData(usage, null, -1), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.SetData(usage, new byte[0], -1), ErrorCode.OK);
     }
 
     /// ZooKeeper before 3.9.7 fails when it reads malformed limits.
@@ -164,12 +161,10 @@ class QuotaTest {
         limit("count=5");
         String limits = "/zookeeper/quota/q/zookeeper_limits";
 
-        assertThat(service.errorOf(new Request.SetData(limits, "count=5,bytes".getBytes(UTF_8), -1)))
-                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.SetData(limits, "count=5,bytes".getBytes(UTF_8), -1), ErrorCode.BAD_ARGUMENTS);
         service.execute(delete(limits));
-        assertThat(service.errorOf(createRequest(limits, 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(new Request.SetData(limits, new byte[] {'?'}, -1)))
-                .isEqualTo(ErrorCode.NO_NODE);
+        service.assertWrite(createRequest(limits, 0), ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.SetData(limits, new byte[] {'?'}, -1), ErrorCode.NO_NODE);
     }
 
     @Test
@@ -178,8 +173,8 @@ class QuotaTest {
         service.create("/q/a").create("/zookeeper/quota/q/a");
         write("/zookeeper/quota/q/a/zookeeper_limits", "countHardLimit=1");
         write("/zookeeper/quota/q/a/zookeeper_stats", "");
-        assertThat(service.errorOf(createRequest("/q/a/b", 0))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
-        assertThat(service.errorOf(createRequest("/q/b", 0))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(createRequest("/q/a/b", 0), ErrorCode.QUOTA_EXCEEDED);
+        service.assertWrite(createRequest("/q/b", 0), ErrorCode.OK);
     }
 
     @Test
@@ -191,7 +186,7 @@ class QuotaTest {
         service.execute(delete("/zookeeper/quota/q/zookeeper_stats"));
         service.create("/q/b");
         write("/zookeeper/quota/q/zookeeper_stats", "");
-        assertThat(service.errorOf(createRequest("/q/c", 0))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
+        service.assertWrite(createRequest("/q/c", 0), ErrorCode.QUOTA_EXCEEDED);
         service.execute(delete("/zookeeper/quota/q/zookeeper_limits"));
         service.create("/q/c");
     }

@@ -15,6 +15,7 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.watch.Watches;
 import java.util.List;
@@ -43,14 +44,14 @@ class ReadTest {
         assertThat(service.read(new Request.Watchable(op, "", false)))
                 .usingRecursiveComparison()
                 .isEqualTo(ofRoot);
-        assertThat(service.read(new Request.Watchable(op, null, true)).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        service.assertRead(new Request.Watchable(op, null, true), ErrorCode.MARSHALLING_ERROR);
         assertThat(service.watches.count()).isZero();
     }
 
     /// The watch is registered for the empty path, but events are reported for `/`.
     @Test
     void aWatchOnTheEmptyPathIsKeptAndNeverFires() {
-        assertThat(service.read(watching(OpCode.GET_CHILDREN, "")).error()).isEqualTo(ErrorCode.OK);
+        service.assertRead(watching(OpCode.GET_CHILDREN, ""), ErrorCode.OK);
         service.create("/a");
         assertThat(service.isWatching("", CHILDREN)).isTrue();
         assertThat(service.isWatching("/", CHILDREN)).isFalse();
@@ -61,17 +62,16 @@ class ReadTest {
     void aDeniedReadSetsNoWatch(OpCode op) {
         service.create("/secret", FOR_ALICE);
 
-        assertThat(service.read(watching(op, "/secret")).error()).isEqualTo(ErrorCode.NO_AUTH);
+        service.assertRead(watching(op, "/secret"), ErrorCode.NO_AUTH);
         assertThat(service.watches.count()).isZero();
-        assertThat(service.as(LOCALHOST, ALICE).read(watching(op, "/secret")).error())
-                .isEqualTo(ErrorCode.OK);
+        service.as(LOCALHOST, ALICE).assertRead(watching(op, "/secret"), ErrorCode.OK);
         assertThat(service.watches.count()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @CsvSource({"EXISTS,1", "GET_DATA,0", "GET_CHILDREN,0", "GET_CHILDREN2,0"})
     void onlyExistsWatchesAMissingZnode(OpCode op, int watches) {
-        assertThat(service.read(watching(op, "/later")).error()).isEqualTo(ErrorCode.NO_NODE);
+        service.assertRead(watching(op, "/later"), ErrorCode.NO_NODE);
         assertThat(service.watches.count()).isEqualTo(watches);
     }
 
@@ -93,9 +93,9 @@ class ReadTest {
 
     @Test
     void existsRefusesANulAndNoOtherBadPath() {
-        assertThat(service.read(watching(OpCode.EXISTS, "/a\0")).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.read(watching(OpCode.EXISTS, "/a/")).error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.read(watching(OpCode.GET_DATA, "/a\0")).error()).isEqualTo(ErrorCode.NO_NODE);
+        service.assertRead(watching(OpCode.EXISTS, "/a\0"), ErrorCode.BAD_ARGUMENTS);
+        service.assertRead(watching(OpCode.EXISTS, "/a/"), ErrorCode.NO_NODE);
+        service.assertRead(watching(OpCode.GET_DATA, "/a\0"), ErrorCode.NO_NODE);
     }
 
     @Test
@@ -103,14 +103,13 @@ class ReadTest {
         service.create("/a").create("/a/c").create("/a/b").createEphemeral("/a/d");
         var stat = service.znode("/a").stat();
 
-        assertThat(service.read(watching(OpCode.EXISTS, "/a")).response()).isEqualTo(new Response.StatOnly(stat));
+        service.assertRead(watching(OpCode.EXISTS, "/a"), new Response.StatOnly(stat));
         assertThat(service.read(watching(OpCode.GET_DATA, "/a")).response())
                 .usingRecursiveComparison()
                 .isEqualTo(new Response.Data(service.znode("/a").data(), stat));
-        assertThat(service.read(watching(OpCode.GET_CHILDREN, "/a")).response())
-                .isEqualTo(new Response.Names(List.of("b", "c", "d")));
-        assertThat(service.read(watching(OpCode.GET_CHILDREN2, "/a")).response())
-                .isEqualTo(new Response.NamesAndStat(List.of("b", "c", "d"), stat));
+        service.assertRead(watching(OpCode.GET_CHILDREN, "/a"), new Response.Names(List.of("b", "c", "d")));
+        service.assertRead(
+                watching(OpCode.GET_CHILDREN2, "/a"), new Response.NamesAndStat(List.of("b", "c", "d"), stat));
     }
 
     // ---- getACL
@@ -121,13 +120,12 @@ class ReadTest {
         service.create("/a", FOR_ALICE, readable);
         var stat = service.znode("/a").stat();
 
-        assertThat(service.read(pathOnly(OpCode.GET_ACL, "/a")).response())
-                .isEqualTo(new Response.AclAndStat(
-                        List.of(grant(Acl.ALL, new Identity("digest", "alice:x")), readable), stat));
-        assertThat(service.as(LOCALHOST, ALICE)
-                        .read(pathOnly(OpCode.GET_ACL, "/a"))
-                        .response())
-                .isEqualTo(new Response.AclAndStat(List.of(FOR_ALICE, readable), stat));
+        service.assertRead(
+                pathOnly(OpCode.GET_ACL, "/a"),
+                new Response.AclAndStat(List.of(grant(Acl.ALL, new Identity("digest", "alice:x")), readable), stat));
+        service.as(LOCALHOST, ALICE)
+                .assertRead(
+                        pathOnly(OpCode.GET_ACL, "/a"), new Response.AclAndStat(List.of(FOR_ALICE, readable), stat));
     }
 
     @ParameterizedTest
@@ -139,12 +137,12 @@ class ReadTest {
     void getAclNeedsReadOrAdminPermission(int permissions, ErrorCode error) {
         service.create("/a", grant(permissions, Identity.ANYONE));
 
-        assertThat(service.read(pathOnly(OpCode.GET_ACL, "/a")).error()).isEqualTo(error);
+        service.assertRead(pathOnly(OpCode.GET_ACL, "/a"), error);
     }
 
     @Test
     void aMissingZnodeHasNoAcl() {
-        assertThat(service.read(pathOnly(OpCode.GET_ACL, "/a")).error()).isEqualTo(ErrorCode.NO_NODE);
+        service.assertRead(pathOnly(OpCode.GET_ACL, "/a"), ErrorCode.NO_NODE);
         assertThat(service.read(pathOnly(OpCode.GET_ACL, ""))).isEqualTo(service.read(pathOnly(OpCode.GET_ACL, "/")));
     }
 
@@ -176,39 +174,33 @@ class ReadTest {
     void getAllChildrenNumberCountsAllDescendants() {
         service.create("/a").create("/a/b").create("/a/b/c").create("/a/d").create("/e");
 
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/a")).response())
-                .isEqualTo(new Response.Count(3));
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/")).response())
-                .isEqualTo(new Response.Count(8));
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/x")).error())
-                .isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "")).response())
-                .isEqualTo(new Response.Count(8));
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/a"), new Response.Count(3));
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/"), new Response.Count(8));
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/x"), ErrorCode.NO_NODE);
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, ""), new Response.Count(8));
     }
 
     @Test
     void countingChildrenNeedsOnlyTheTopToBeReadable() {
         service.create("/a").create("/a/b", FOR_ALICE).create("/c", FOR_ALICE);
 
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/a")).response())
-                .isEqualTo(new Response.Count(1));
-        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/c")).error())
-                .isEqualTo(ErrorCode.NO_AUTH);
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/a"), new Response.Count(1));
+        service.assertRead(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/c"), ErrorCode.NO_AUTH);
     }
 
     @Test
     void whoAmIReturnsDisplayNames() {
         service.as(LOCALHOST, ALICE, SUPER);
 
-        assertThat(service.read(new Request.Bare(OpCode.WHO_AM_I)).response())
-                .isEqualTo(new Response.Identities(
+        service.assertRead(
+                new Request.Bare(OpCode.WHO_AM_I),
+                new Response.Identities(
                         List.of(LOCALHOST, new Identity("digest", "alice"), new Identity("super", ""))));
     }
 
     @Test
     void syncIsAnsweredWithWhateverPathWasSent() {
-        assertThat(service.read(pathOnly(OpCode.SYNC, "not a path")).response())
-                .isEqualTo(new Response.Path("not a path"));
+        service.assertRead(pathOnly(OpCode.SYNC, "not a path"), new Response.Path("not a path"));
     }
 
     // ---- addWatch, checkWatches, removeWatches
@@ -217,10 +209,8 @@ class ReadTest {
     void aPersistentWatchNeedsNeitherZnodeNorPermission() {
         service.create("/secret", FOR_ALICE);
 
-        assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, "/secret", 0)))
-                .isEqualTo(OperationResult.of(new Response.WatchAdded()));
-        assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, "/missing", 1)))
-                .isEqualTo(OperationResult.of(new Response.WatchAdded()));
+        service.assertRead(new Request.WatchSelection(OpCode.ADD_WATCH, "/secret", 0), new Response.WatchAdded());
+        service.assertRead(new Request.WatchSelection(OpCode.ADD_WATCH, "/missing", 1), new Response.WatchAdded());
         assertThat(service.isWatching("/secret", 4)).isTrue();
         assertThat(service.isWatching("/missing", 5)).isTrue();
     }
@@ -231,8 +221,7 @@ class ReadTest {
             '', -1, MARSHALLING_ERROR
             """)
     void aPersistentWatchNeedsAMode(String path, int mode, ErrorCode error) {
-        assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, path, mode)))
-                .isEqualTo(OperationResult.failed(error));
+        service.assertRead(new Request.WatchSelection(OpCode.ADD_WATCH, path, mode), error);
         assertThat(service.watches.count()).isZero();
     }
 
@@ -240,8 +229,7 @@ class ReadTest {
     @NullSource
     @ValueSource(strings = {"", "a", "/a/", "//", "/a/../b"})
     void aPersistentWatchMayHaveAnInvalidPath(@Nullable String path) {
-        assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, path, 1)))
-                .isEqualTo(OperationResult.of(new Response.WatchAdded()));
+        service.assertRead(new Request.WatchSelection(OpCode.ADD_WATCH, path, 1), new Response.WatchAdded());
         assertThat(service.read(new Request.WatchSelection(OpCode.REMOVE_WATCHES, path, 5)))
                 .isEqualTo(OperationResult.empty());
         assertThat(service.watches.count()).isZero();
@@ -252,14 +240,10 @@ class ReadTest {
     void watchesAreSelectedByNumber(OpCode op) {
         service.create("/a").read(watching(OpCode.GET_DATA, "/a"));
 
-        assertThat(service.read(new Request.WatchSelection(op, "/a", 0)).error())
-                .isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(service.read(new Request.WatchSelection(op, "", ANY)).error())
-                .isEqualTo(ErrorCode.NO_WATCHER);
-        assertThat(service.read(new Request.WatchSelection(op, null, ANY)).error())
-                .isEqualTo(ErrorCode.NO_WATCHER);
-        assertThat(service.read(new Request.WatchSelection(op, "/a", CHILDREN)).error())
-                .isEqualTo(ErrorCode.NO_WATCHER);
+        service.assertRead(new Request.WatchSelection(op, "/a", 0), ErrorCode.MARSHALLING_ERROR);
+        service.assertRead(new Request.WatchSelection(op, "", ANY), ErrorCode.NO_WATCHER);
+        service.assertRead(new Request.WatchSelection(op, null, ANY), ErrorCode.NO_WATCHER);
+        service.assertRead(new Request.WatchSelection(op, "/a", CHILDREN), ErrorCode.NO_WATCHER);
         assertThat(service.read(new Request.WatchSelection(op, "/a", DATA))).isEqualTo(OperationResult.empty());
         assertThat(service.isWatching("/a", DATA)).isEqualTo(op == OpCode.CHECK_WATCHES);
     }
@@ -269,12 +253,10 @@ class ReadTest {
     @Test
     void eachReadOfAMultiReadFailsIndependently() {
         service.create("/a").create("/a/b");
-        OperationResult answer = service.read(new Request.Multi(
-                OpCode.MULTI_READ,
-                List.of(
-                        new Request.Watchable(OpCode.GET_CHILDREN, "/a", false),
-                        new Request.Watchable(OpCode.GET_DATA, "/missing", true),
-                        watching(OpCode.GET_DATA, "/a/b"))));
+        OperationResult answer = service.read(Requests.multiRead(
+                new Request.Watchable(OpCode.GET_CHILDREN, "/a", false),
+                new Request.Watchable(OpCode.GET_DATA, "/missing", true),
+                watching(OpCode.GET_DATA, "/a/b")));
 
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
         assertThat(((Response.Multi) answer.response()).results())
@@ -293,8 +275,8 @@ class ReadTest {
 
     @Test
     void aMultiReadHoldsOnlyGetDataAndGetChildren() {
-        OperationResult answer = service.read(new Request.Multi(
-                OpCode.MULTI_READ, List.of(watching(OpCode.GET_DATA, "/"), watching(OpCode.EXISTS, "/"))));
+        OperationResult answer =
+                service.read(Requests.multiRead(watching(OpCode.GET_DATA, "/"), watching(OpCode.EXISTS, "/")));
 
         assertThat(answer).isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
         assertThat(service.watches.count()).isZero();
@@ -304,8 +286,7 @@ class ReadTest {
     void aMultiReadWithANullPathFailsAsAWhole() {
         Request noPath = new Request.Watchable(OpCode.GET_DATA, null, false);
 
-        assertThat(service.read(new Request.Multi(OpCode.MULTI_READ, List.of(watching(OpCode.GET_DATA, "/"), noPath))))
-                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
+        service.assertRead(Requests.multiRead(watching(OpCode.GET_DATA, "/"), noPath), ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
@@ -314,28 +295,27 @@ class ReadTest {
         List<Request> two = List.of(watching(OpCode.GET_DATA, "/a"), watching(OpCode.GET_DATA, "/a"));
         Request.Multi multi = new Request.Multi(OpCode.MULTI_READ, two);
 
-        assertThat(service.read(multi).error()).isEqualTo(ErrorCode.OK);
+        service.assertRead(multi, ErrorCode.OK);
         service.reads = new ReadSettings(2, 202, 1024, ResponseMemory.ENOUGH);
-        assertThat(service.read(multi).error()).isEqualTo(ErrorCode.OK);
+        service.assertRead(multi, ErrorCode.OK);
         service.reads = new ReadSettings(1, 202, 1024, ResponseMemory.ENOUGH);
-        assertThat(service.read(multi)).isEqualTo(OperationResult.failed(ErrorCode.BAD_ARGUMENTS));
+        service.assertRead(multi, ErrorCode.BAD_ARGUMENTS);
         service.reads = new ReadSettings(0, 201, 1024, ResponseMemory.ENOUGH);
-        assertThat(service.read(multi)).isEqualTo(OperationResult.failed(ErrorCode.BAD_ARGUMENTS));
+        service.assertRead(multi, ErrorCode.BAD_ARGUMENTS);
     }
 
     // ---- requests that are not reads
 
     @Test
     void aRequestThatCouldNotBeReadIsAMarshallingError() {
-        assertThat(service.read(new Request.Malformed(OpCode.GET_DATA, "too short")))
-                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
+        service.assertRead(new Request.Malformed(OpCode.GET_DATA, "too short"), ErrorCode.MARSHALLING_ERROR);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 13, 4711})
     void otherRequestsAreUnimplemented(int code) {
-        assertThat(service.read(new Request.Unknown(code))).isEqualTo(OperationResult.failed(ErrorCode.UNIMPLEMENTED));
-        assertThat(service.read(createRequest("/a", 0))).isEqualTo(OperationResult.failed(ErrorCode.UNIMPLEMENTED));
+        service.assertRead(new Request.Unknown(code), ErrorCode.UNIMPLEMENTED);
+        service.assertRead(createRequest("/a", 0), ErrorCode.UNIMPLEMENTED);
     }
 
     /// So the watch cannot miss a change after the read.

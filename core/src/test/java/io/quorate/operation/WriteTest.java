@@ -41,14 +41,15 @@ class WriteTest {
     @ParameterizedTest
     @ValueSource(strings = {"/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config", "", "a", "/a\0b"})
     void systemZnodesAndInvalidPathsCannotBeDeleted(String path) {
-        assertThat(service.as(SUPER).errorOf(delete(path))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.as(SUPER).assertWrite(delete(path), ErrorCode.BAD_ARGUMENTS);
     }
 
     @Test
     void aNullPathIsAMarshallingError() {
-        assertThat(service.errorOf(new Request.Delete(null, -1))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(service.errorOf(new Request.Create(OpCode.CREATE, null, null, List.copyOf(Acl.OPEN), 0, 0)))
-                .isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        service.assertWrite(new Request.Delete(null, -1), ErrorCode.MARSHALLING_ERROR);
+        service.assertWrite(
+                new Request.Create(OpCode.CREATE, null, null, List.copyOf(Acl.OPEN), 0, 0),
+                ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
@@ -60,20 +61,20 @@ class WriteTest {
                 .create("/open/a/b");
         service.as(LOCALHOST);
 
-        assertThat(service.errorOf(delete("/missing/a"))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(delete("/closed/missing"))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(delete("/open/missing"))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(new Request.Delete("/open/a", 7))).isEqualTo(ErrorCode.BAD_VERSION);
-        assertThat(service.errorOf(new Request.Delete("/open/a", 0))).isEqualTo(ErrorCode.NOT_EMPTY);
-        assertThat(service.errorOf(delete("/open/a/b"))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(delete("/open/a"))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(delete("/missing/a"), ErrorCode.NO_NODE);
+        service.assertWrite(delete("/closed/missing"), ErrorCode.NO_AUTH);
+        service.assertWrite(delete("/open/missing"), ErrorCode.NO_NODE);
+        service.assertWrite(new Request.Delete("/open/a", 7), ErrorCode.BAD_VERSION);
+        service.assertWrite(new Request.Delete("/open/a", 0), ErrorCode.NOT_EMPTY);
+        service.assertWrite(delete("/open/a/b"), ErrorCode.OK);
+        service.assertWrite(delete("/open/a"), ErrorCode.OK);
     }
 
     @Test
     void deleteNeedsPermissionOnlyOnTheParent() {
         service.create("/p", grant(Acl.CREATE | Acl.DELETE, Identity.ANYONE)).create("/p/c", NOTHING);
 
-        assertThat(service.errorOf(delete("/p/c"))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(delete("/p/c"), ErrorCode.OK);
     }
 
     @Test
@@ -88,18 +89,18 @@ class WriteTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "/a/", "/a//b", "/a/../b", "/a\u0001"})
     void setDataRejectsInvalidPaths(String path) {
-        assertThat(service.errorOf(setData(path, -1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(setData(path, -1), ErrorCode.BAD_ARGUMENTS);
     }
 
     @Test
     void setDataChecksZnodePermissionAndVersionInOrder() {
         service.create("/closed", ONLY_READ).create("/open");
 
-        assertThat(service.errorOf(setData("/missing", 7))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(setData("/closed", 7))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(setData("/open", 7))).isEqualTo(ErrorCode.BAD_VERSION);
-        assertThat(service.errorOf(setData("/open", 0))).isEqualTo(ErrorCode.OK);
-        assertThat(service.errorOf(setData("/open", -1))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(setData("/missing", 7), ErrorCode.NO_NODE);
+        service.assertWrite(setData("/closed", 7), ErrorCode.NO_AUTH);
+        service.assertWrite(setData("/open", 7), ErrorCode.BAD_VERSION);
+        service.assertWrite(setData("/open", 0), ErrorCode.OK);
+        service.assertWrite(setData("/open", -1), ErrorCode.OK);
         assertThat(service.znode("/open").stat().version()).isEqualTo(2);
     }
 
@@ -127,7 +128,7 @@ class WriteTest {
 
     @Test
     void theConfigIsWrittenBySuperOnly() {
-        assertThat(service.errorOf(setData("/zookeeper/config", -1))).isEqualTo(ErrorCode.NO_AUTH);
+        service.assertWrite(setData("/zookeeper/config", -1), ErrorCode.NO_AUTH);
     }
 
     // ---- setACL
@@ -167,9 +168,8 @@ class WriteTest {
     void anEmptyContainerIsRemoved() {
         service.createContainer("/c").create("/c/a").execute(delete("/c/a"));
 
-        assertThat(service.prepare(new Request.DeleteContainer("/c")))
-                .isEqualTo(new Txn.Delete(OpCode.DELETE_CONTAINER, "/c"));
-        assertThat(service.errorOf(new Request.DeleteContainer("/c"))).isEqualTo(ErrorCode.OK);
+        service.assertPrepares(new Request.DeleteContainer("/c"), new Txn.Delete(OpCode.DELETE_CONTAINER, "/c"));
+        service.assertWrite(new Request.DeleteContainer("/c"), ErrorCode.OK);
         assertThat(service.tree.find("/c")).isNull();
     }
 
@@ -177,13 +177,13 @@ class WriteTest {
     void deleteContainerFailsForMissingNonEmptyOrOtherZnodes() {
         service.createContainer("/full").create("/full/a").create("/plain").createEphemeral("/e");
 
-        assertThat(service.errorOf(new Request.DeleteContainer("/missing"))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(new Request.DeleteContainer("/full"))).isEqualTo(ErrorCode.NOT_EMPTY);
-        assertThat(service.errorOf(new Request.DeleteContainer("/plain"))).isEqualTo(ErrorCode.BAD_VERSION);
+        service.assertWrite(new Request.DeleteContainer("/missing"), ErrorCode.NO_NODE);
+        service.assertWrite(new Request.DeleteContainer("/full"), ErrorCode.NOT_EMPTY);
+        service.assertWrite(new Request.DeleteContainer("/plain"), ErrorCode.BAD_VERSION);
         service.create("/plain/child");
-        assertThat(service.errorOf(new Request.DeleteContainer("/plain"))).isEqualTo(ErrorCode.NOT_EMPTY);
-        assertThat(service.errorOf(new Request.DeleteContainer("/e"))).isEqualTo(ErrorCode.BAD_VERSION);
-        assertThat(service.errorOf(new Request.DeleteContainer("/"))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        service.assertWrite(new Request.DeleteContainer("/plain"), ErrorCode.NOT_EMPTY);
+        service.assertWrite(new Request.DeleteContainer("/e"), ErrorCode.BAD_VERSION);
+        service.assertWrite(new Request.DeleteContainer("/"), ErrorCode.BAD_ARGUMENTS);
     }
 
     @Test
@@ -195,9 +195,9 @@ class WriteTest {
         service.tree = builder.build(new Zxid(1));
 
         service.nowMillis = 600;
-        assertThat(service.errorOf(new Request.DeleteContainer("/t"))).isEqualTo(ErrorCode.BAD_VERSION);
+        service.assertWrite(new Request.DeleteContainer("/t"), ErrorCode.BAD_VERSION);
         service.nowMillis = 601;
-        assertThat(service.errorOf(new Request.DeleteContainer("/t"))).isEqualTo(ErrorCode.OK);
+        service.assertWrite(new Request.DeleteContainer("/t"), ErrorCode.OK);
     }
 
     // ---- sessions
@@ -234,7 +234,7 @@ class WriteTest {
 
     @Test
     void aNewSessionIsATxnWithItsTimeout() {
-        assertThat(service.prepare(new Request.CreateSession(4000))).isEqualTo(new Txn.CreateSession(4000));
+        service.assertPrepares(new Request.CreateSession(4000), new Txn.CreateSession(4000));
         assertThat(service.write(new Request.CreateSession(4000))).isEqualTo(OperationResult.empty());
     }
 
@@ -244,8 +244,8 @@ class WriteTest {
     void anOversizedTxnFails() {
         byte[] large = new byte[WriteContext.DEFAULT_MAX_TXN_BYTES];
 
-        assertThat(service.prepare(new Request.SetData("/zookeeper", large, -1)))
-                .isEqualTo(new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
+        service.assertPrepares(
+                new Request.SetData("/zookeeper", large, -1), new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     @Test
@@ -272,8 +272,8 @@ class WriteTest {
 
     @Test
     void aRequestThatCouldNotBeReadIsAFailedTxn() {
-        assertThat(service.prepare(new Request.Malformed(OpCode.CREATE, "too short")))
-                .isEqualTo(new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
+        service.assertPrepares(
+                new Request.Malformed(OpCode.CREATE, "too short"), new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     @Test
@@ -287,8 +287,7 @@ class WriteTest {
                 new Request.Watchable(OpCode.GET_DATA, "/", false));
 
         assertThat(others)
-                .allSatisfy(request ->
-                        assertThat(service.prepare(request)).isEqualTo(new Txn.Failed(ErrorCode.UNIMPLEMENTED)));
+                .allSatisfy(request -> service.assertPrepares(request, new Txn.Failed(ErrorCode.UNIMPLEMENTED)));
     }
 
     @Test
@@ -296,7 +295,7 @@ class WriteTest {
         service.create("/a");
         Zxid before = service.zxid();
 
-        assertThat(service.errorOf(createRequest("/a", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
+        service.assertWrite(createRequest("/a", 0), ErrorCode.NODE_EXISTS);
         assertThat(service.zxid()).isEqualTo(before.next());
     }
 }

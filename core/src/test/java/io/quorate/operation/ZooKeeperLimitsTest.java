@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
 import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.tree.Trees;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -34,10 +34,7 @@ class ZooKeeperLimitsTest {
 
     /// Creates a znode without checks, as an earlier leader might have.
     private void add(String path) throws KeeperException {
-        TxnHeader header = new TxnHeader(SessionId.NONE, 0, service.tree.zxid().next(), 0);
-        service.tree = service.tree
-                .apply(header, new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, false, 1, 0))
-                .tree();
+        service.tree = Trees.with(service.tree, path, new byte[0]);
         zooKeeper.createNode(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, -1, 1, 1);
     }
 
@@ -64,7 +61,7 @@ class ZooKeeperLimitsTest {
         String deeper = deepest + "/a";
         assertThat(service.prepareForZooKeepers(creation(deeper))).isEqualTo(REFUSED);
         assertThat(service.warnings.getLast()).contains("1500 levels");
-        assertThat(service.prepareForZooKeepers(new Request.Multi(OpCode.MULTI, List.of(creation(deeper)))))
+        assertThat(service.prepareForZooKeepers(Requests.multi(creation(deeper))))
                 .isEqualTo(new Txn.Multi(List.of(REFUSED)));
         assertThat(service.prepare(creation(deeper))).isInstanceOf(Txn.Create.class);
     }
@@ -92,7 +89,7 @@ class ZooKeeperLimitsTest {
     void limitsThatCrashZooKeeperOnRestartAreRejected() throws Exception {
         String limits = "/zookeeper/quota/zookeeper_limits_of_mine/a/zookeeper_limits";
         addParents(limits);
-        assertThat(service.prepare(creation(limits))).isEqualTo(REFUSED);
+        service.assertPrepares(creation(limits), REFUSED);
     }
 
     @ParameterizedTest

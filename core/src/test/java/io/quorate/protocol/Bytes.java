@@ -1,5 +1,8 @@
 package io.quorate.protocol;
 
+import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 
@@ -20,5 +23,13 @@ public final class Bytes {
         JuteWriter out = new JuteWriter();
         write.accept(out);
         return out.toByteArray();
+    }
+
+    public static byte[] frame(int xid, Request request) {
+        return written(out -> ClientCodec.writeRequest(xid, request, out));
+    }
+
+    public static byte[] frame(ServerMessage message) {
+        return written(out -> ClientCodec.writeMessage(message, out));
     }
 }

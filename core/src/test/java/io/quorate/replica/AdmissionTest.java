@@ -16,6 +16,7 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.ArrayList;
@@ -66,10 +67,10 @@ class AdmissionTest {
     void unauthenticatedClientIsDisconnectedAtItsFirstRequest() {
         start(requiring(Set.of("digest"), new IpScheme(), new DigestScheme("SHA1", "")));
         for (Request request : List.of(
-                new Request.Watchable(OpCode.EXISTS, "/", false),
+                Requests.exists("/", false),
                 create("/a", Acl.OPEN),
                 new Request.Bare(OpCode.PING),
-                new Request.Bare(OpCode.CLOSE_SESSION),
+                Requests.CLOSE_SESSION,
                 new Request.Unknown(77))) {
             TestClient client = connected(1);
             int xid = client.send(request);
@@ -197,8 +198,7 @@ class AdmissionTest {
         start(new AuthSettings(false, Schemes.USUAL, Set.of(), false, true));
         TestClient early = connected(1);
         assertThat(errorOf(early, create("/a", Acl.OPEN))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(errorOf(early, new Request.Watchable(OpCode.EXISTS, "/", false)))
-                .isEqualTo(ErrorCode.OK);
+        assertThat(errorOf(early, Requests.exists("/", false))).isEqualTo(ErrorCode.OK);
     }
 
     // ---- ACLs
@@ -298,7 +298,7 @@ class AdmissionTest {
     @Test
     void eagerAclCheckForwardsMissingZnodesBadPathsAndMultis() {
         TestClient stranger = connectWithPrivateZnode(1, true);
-        Request multi = new Request.Multi(OpCode.MULTI, List.of(create("/mine/a", Acl.OPEN)));
+        Request multi = Requests.multi(create("/mine/a", Acl.OPEN));
         Zxid before = lastZxid();
 
         assertThat(errorOf(stranger, new Request.SetData("/none", null, -1))).isEqualTo(ErrorCode.NO_NODE);

@@ -2,8 +2,8 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ class BatchedWritesTest {
     void readSeesTheWriteBeforeItAndNoLaterOne(long id) {
         TestClient client = ensemble.open(id);
         TestClient other = ensemble.open(id);
-        Tree published = ensemble.server(id).running().tree();
+        Tree published = ensemble.tree(id);
         List<Integer> reads = new ArrayList<>();
         ensemble.server(id).freeze();
         for (int i = 0; i < 4; i++) {
@@ -49,7 +49,7 @@ class BatchedWritesTest {
         ensemble.settle();
         assertThat(reads.stream().map(client::versionIn)).containsExactly(1, 3, 5, 7);
         assertThat(versionIn(published)).isZero();
-        assertThat(versionIn(ensemble.server(id).running().tree())).isEqualTo(8);
+        assertThat(versionIn(ensemble.tree(id))).isEqualTo(8);
     }
 
     @Test
@@ -58,14 +58,13 @@ class BatchedWritesTest {
         ensemble.server(LEADER).freeze();
         client.setData("/a");
         client.setData("/a");
-        client.send(new Request.Multi(
-                OpCode.MULTI, List.of(new Request.SetData("/a", new byte[1], -1), new Request.Check("/missing", -1))));
+        client.send(Requests.multi(new Request.SetData("/a", new byte[1], -1), new Request.Check("/missing", -1)));
         int last = client.setData("/a");
         ensemble.server(LEADER).thawInOneBatch();
         ensemble.settle();
         assertThat(client.versionIn(last)).isEqualTo(3);
-        Tree follower = ensemble.server(1).running().tree();
-        assertThat(ensemble.server(LEADER).running().tree().digest()).isEqualTo(follower.digest());
+        Tree follower = ensemble.tree(1);
+        assertThat(ensemble.tree(LEADER).digest()).isEqualTo(follower.digest());
     }
 
     private static int versionIn(Tree tree) {

@@ -5,10 +5,10 @@ import static io.quorate.model.ErrorCode.NO_NODE;
 import static io.quorate.model.ErrorCode.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -38,8 +38,7 @@ final class ClientMemoryTest {
     }
 
     private ErrorCode watch(TestClient client) {
-        return ensemble.call(client, new Request.Watchable(OpCode.EXISTS, "/" + LONG_NAME + paths++, true))
-                .error();
+        return ensemble.errorOf(client, Requests.exists("/" + LONG_NAME + paths++, true));
     }
 
     private TestClient flooded() {
@@ -56,12 +55,9 @@ final class ClientMemoryTest {
         TestClient flood = flooded();
 
         assertThat(use().isFull()).isTrue();
-        assertThat(ensemble.call(flood, new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1))
-                        .error())
+        assertThat(ensemble.errorOf(flood, new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1)))
                 .isEqualTo(BAD_ARGUMENTS);
-        assertThat(ensemble.call(flood, new Request.Watchable(OpCode.EXISTS, "/", false))
-                        .error())
-                .isEqualTo(OK);
+        assertThat(ensemble.errorOf(flood, Requests.exists("/", false))).isEqualTo(OK);
         assertThat(watch(modest)).isEqualTo(NO_NODE);
         assertThat(use().refusedRequests()).isEqualTo(2);
 
@@ -87,7 +83,7 @@ final class ClientMemoryTest {
         TestClient writer = connect();
         TestClient flood = flooded();
 
-        ensemble.call(writer, new Request.Create(OpCode.CREATE, "/a", new byte[100_000], List.copyOf(Acl.OPEN), 0, 0));
+        ensemble.call(writer, Requests.create("/a", new byte[100_000], 0));
         ensemble.await(flood::hasLostConnection, 1);
 
         assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.MEMORY);

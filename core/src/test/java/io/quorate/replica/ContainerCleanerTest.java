@@ -23,8 +23,7 @@ class ContainerCleanerTest {
     private void serve(int maxPerMinute, long maxNeverUsedMillis) {
         alone.writes = new WriteSettings(true, false);
         alone.cleaner = new CleanerSettings(SCAN_INTERVAL_MILLIS, maxPerMinute, maxNeverUsedMillis);
-        alone.startAll();
-        alone.await(alone::allServe, 5);
+        alone.startServing();
         alone.connect(client, 1);
     }
 

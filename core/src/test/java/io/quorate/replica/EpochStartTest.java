@@ -22,8 +22,7 @@ class EpochStartTest {
     @Test
     void followerReachesItsLeaderThroughAProxy() {
         ensemble.network.hasProxy = true;
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.server(1).post(new Event.PeerLost(new ServerId(3)));
 
         assertThat(ensemble.passUntilServing(1, 2)).isLessThan(400);
@@ -32,8 +31,7 @@ class EpochStartTest {
 
     @Test
     void leaderStepsDownWhenItsOnlyElectorLooksAgain() {
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.settle();
         ensemble.partition(1, 2);
         ensemble.passUntil(() -> ensemble.explanations(1).contains("round 2"));
@@ -51,8 +49,7 @@ class EpochStartTest {
         ensemble.guards = new GuardSettings(true, 0);
         ensemble.network.block(1, 2);
         ensemble.network.losesDials = true;
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.passUntil(() -> ensemble.status(1).state() == ServerState.FOLLOWING);
         ensemble.start(3);
         ensemble.passUntilServing(2, 3);
@@ -131,8 +128,7 @@ class EpochStartTest {
     @Test
     void leaderStepsDownWhenTheLinkOfAnElectorThatLooksAgainCloses() {
         ensemble.stuckDisks.add(1L);
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.passUntil(() -> ensemble.server(2).disk.recover().acceptedEpoch() == 1);
         ensemble.server(2).post(lookingVote(1, 1, 2));
         assertThat(ensemble.status(2).state()).isEqualTo(ServerState.LEADING);
@@ -146,8 +142,7 @@ class EpochStartTest {
     /// Server 3 starts just as server 2 has counted its majority, and server 1 changes its vote within the round.
     @Test
     void leaderStepsDownWhenItsOnlyElectorHasFoundABetterCandidate() {
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.settle();
         ensemble.server(2).post(new Event.PeerLost(new ServerId(3)));
         assertThat(ensemble.status(2).state()).isEqualTo(ServerState.LEADING);

@@ -1,5 +1,6 @@
 package io.quorate.replica;
 
+import static io.quorate.protocol.client.Requests.multi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -7,6 +8,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.List;
@@ -20,7 +22,7 @@ class ExtensionsTest {
     private static final WriteSettings WITH = new WriteSettings(false, false, true);
     private static final Request REMOVE = new Request.RemoveRecursive("/t", -1);
     private static final Request LIST = new Request.FilteredList(OpCode.FILTERED_LIST, "/", false, 0, false, false);
-    private static final Request FLAGS = new Request.Watchable(OpCode.GET_DATA, "/keeper/feature_flags", false);
+    private static final Request FLAGS = Requests.getData("/keeper/feature_flags", false);
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(11));
 
@@ -35,10 +37,6 @@ class ExtensionsTest {
 
     private static Request create(String path) {
         return new Request.Create(OpCode.CREATE_IF_NOT_EXISTS, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0);
-    }
-
-    private static Request multi(Request... operations) {
-        return new Request.Multi(OpCode.MULTI, List.of(operations));
     }
 
     private byte @Nullable [] flags(TestClient client) {
@@ -77,12 +75,12 @@ class ExtensionsTest {
         started(3);
         for (Request request : List.of(REMOVE, LIST, create("/t"), new Request.Malformed(OpCode.TRY_REMOVE, "short"))) {
             TestClient client = ensemble.connectedClient("c", 1);
-            assertThat(ensemble.call(client, request).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
+            assertThat(ensemble.errorOf(client, request)).isEqualTo(ErrorCode.UNIMPLEMENTED);
             assertThat(client.isConnected()).isFalse();
         }
         TestClient client = ensemble.connectedClient("c", 1);
-        assertThat(ensemble.call(client, multi(REMOVE)).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(ensemble.call(client, FLAGS).error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(ensemble.errorOf(client, multi(REMOVE))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        assertThat(ensemble.errorOf(client, FLAGS)).isEqualTo(ErrorCode.NO_NODE);
         assertThat(client.isConnected()).isTrue();
     }
 
@@ -92,14 +90,13 @@ class ExtensionsTest {
         started(1, 2);
         TestClient client = ensemble.connectedClient("c", 1);
         assertThat(flags(client)).containsExactly(0b1100_0101, 0b1011_0110);
-        assertThat(ensemble.call(client, LIST).error()).isEqualTo(ErrorCode.OK);
-        assertThat(ensemble.call(client, new Request.CheckNotExists("/a", -1)).error())
+        assertThat(ensemble.errorOf(client, LIST)).isEqualTo(ErrorCode.OK);
+        assertThat(ensemble.errorOf(client, new Request.CheckNotExists("/a", -1)))
                 .isEqualTo(ErrorCode.OK);
-        assertThat(ensemble.call(client, multi(new Request.CheckNotExists("/a", -1)))
-                        .error())
+        assertThat(ensemble.errorOf(client, multi(new Request.CheckNotExists("/a", -1))))
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(client.isConnected()).isTrue();
-        assertThat(ensemble.call(client, REMOVE).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
+        assertThat(ensemble.errorOf(client, REMOVE)).isEqualTo(ErrorCode.UNIMPLEMENTED);
         assertThat(client.isConnected()).isFalse();
     }
 
@@ -108,21 +105,16 @@ class ExtensionsTest {
     void readingTheFeatureFlagsSwitchesTheMultiReadFormat() {
         started(1, 2, 3);
         TestClient client = ensemble.connectedClient("c", 2);
-        Request missing = new Request.Watchable(OpCode.GET_DATA, "/missing", true);
-        Request reads = new Request.Multi(OpCode.MULTI_READ, List.of(missing));
-        Request more = new Request.Multi(
-                OpCode.MULTI_READ,
-                List.of(
-                        LIST,
-                        new Request.Watchable(OpCode.EXISTS, "/t", true),
-                        new Request.Watchable(OpCode.GET_CHILDREN2, "/", false)));
+        Request missing = Requests.getData("/missing", true);
+        Request reads = Requests.multiRead(missing);
+        Request more = Requests.multiRead(
+                LIST, Requests.exists("/t", true), new Request.Watchable(OpCode.GET_CHILDREN2, "/", false));
         assertThat(ensemble.call(client, reads).body())
                 .isEqualTo(new Response.Multi(List.of(Response.Result.failed(ErrorCode.NO_NODE))));
-        assertThat(ensemble.call(client, more).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(ensemble.call(client, new Request.Watchable(OpCode.EXISTS, "/keeper/feature_flags", false))
-                        .error())
+        assertThat(ensemble.errorOf(client, more)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        assertThat(ensemble.errorOf(client, Requests.exists("/keeper/feature_flags", false)))
                 .isEqualTo(ErrorCode.OK);
-        assertThat(ensemble.call(client, more).error())
+        assertThat(ensemble.errorOf(client, more))
                 .as("the flags have not been read yet")
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
 
@@ -133,7 +125,7 @@ class ExtensionsTest {
         assertThat(((Response.MultiRead) ensemble.call(client, more).body()).results())
                 .extracting(Response.Result::error)
                 .containsExactly(ErrorCode.OK, ErrorCode.NO_NODE, ErrorCode.OK);
-        assertThat(ensemble.call(client, create("/t")).error()).isEqualTo(ErrorCode.OK);
+        assertThat(ensemble.errorOf(client, create("/t"))).isEqualTo(ErrorCode.OK);
         assertThat(client.received)
                 .as("the watch set by a part of the multi-read")
                 .filteredOn(ServerMessage.Notification.class::isInstance)
@@ -151,7 +143,6 @@ class ExtensionsTest {
         ensemble.writes = WITH;
         ensemble.start(3);
         ensemble.awaitAllServing();
-        assertThat(ensemble.call(ensemble.connectedClient("c", 3), REMOVE).error())
-                .isEqualTo(ErrorCode.OK);
+        assertThat(ensemble.errorOf(ensemble.connectedClient("c", 3), REMOVE)).isEqualTo(ErrorCode.OK);
     }
 }

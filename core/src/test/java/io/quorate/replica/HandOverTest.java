@@ -3,8 +3,6 @@ package io.quorate.replica;
 import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.auth.AuthSettings;
-import io.quorate.auth.Schemes;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
@@ -16,7 +14,6 @@ import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -36,11 +33,6 @@ class HandOverTest {
         return ensemble.reportsOf(id, Effect.HandOverRefused.class).stream()
                 .map(Effect.HandOverRefused::reason)
                 .toList();
-    }
-
-    private void enableReconfig() {
-        ensemble.membership = new MembershipSettings(true, false, ObserverSettings.DEFAULT);
-        ensemble.auth = new AuthSettings(true, Schemes.USUAL, Set.of(), false);
     }
 
     // ---- on request
@@ -174,8 +166,7 @@ class HandOverTest {
         ensemble.start(1);
         ensemble.requestHandOver(1, 2);
         ensemble.stuckDisks.add(3L);
-        ensemble.start(2);
-        ensemble.start(3);
+        ensemble.start(2, 3);
         ensemble.passUntil(() -> ensemble.status(3).state() == ServerState.LEADING);
         ensemble.requestHandOver(3, 1);
         ensemble.requestHandOver(1, 2);
@@ -216,7 +207,7 @@ class HandOverTest {
 
     @Test
     void reconfigurationInProgressIsRefused() {
-        enableReconfig();
+        ensemble.enableReconfig();
         ensemble.begin();
         ensemble.open(3).send(new Request.Reconfig(null, "2", null, -1));
 

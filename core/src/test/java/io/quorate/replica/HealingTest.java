@@ -63,8 +63,7 @@ final class HealingTest {
         ensemble.kill(3);
         lose(2, loss);
 
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.pass(LONG_ENOUGH_MILLIS);
 
         assertThat(ensemble.leader()).isNull();
@@ -141,8 +140,7 @@ final class HealingTest {
 
     @Test
     void aServerThatWasNeverStartedVotes() {
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         ensemble.passUntilServing(1, 2);
         write(1, "/kept");
         ensemble.kill(2);
@@ -241,8 +239,7 @@ final class HealingTest {
         ensemble.pass(100);
         ensemble.kill(1, 2, 3);
 
-        ensemble.start(2);
-        ensemble.start(3);
+        ensemble.start(2, 3);
         ensemble.pass(LONG_ENOUGH_MILLIS);
 
         assertThat(ensemble.leader()).isNull();
@@ -280,8 +277,7 @@ final class HealingTest {
         ensemble.kill(1);
         lose(2, Loss.EMPTY);
 
-        ensemble.start(2);
-        ensemble.start(3);
+        ensemble.start(2, 3);
         ensemble.pass(LONG_ENOUGH_MILLIS);
 
         assertThat(ensemble.leader()).isNull();

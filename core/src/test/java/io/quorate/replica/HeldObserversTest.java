@@ -5,14 +5,11 @@ import static io.quorate.replica.LockstepEnsemble.STEP_MILLIS;
 import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.auth.AuthSettings;
-import io.quorate.auth.Schemes;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.Objects;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,8 +19,8 @@ class HeldObserversTest {
     private LockstepEnsemble ensemble = new LockstepEnsemble(TestConfigs.withObservers(3, 1));
 
     private void begin(boolean masters) {
+        ensemble.enableReconfig();
         ensemble.membership = new MembershipSettings(true, false, new ObserverSettings(200, masters, 0));
-        ensemble.auth = new AuthSettings(true, Schemes.USUAL, Set.of(), false);
         ensemble.begin();
     }
 

@@ -9,6 +9,7 @@ import io.quorate.model.Zxid;
 import io.quorate.operation.ReadSettings;
 import io.quorate.operation.ResponseMemory;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ServerState;
 import java.nio.charset.StandardCharsets;
@@ -176,7 +177,7 @@ class HeldRequestsTest {
     void closeSessionIsAnswered(boolean committed) {
         TestClient client = beginWithClientAt(1);
         ensemble.network.block(committed ? 3 : 1, committed ? 1 : 3);
-        client.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        client.send(Requests.CLOSE_SESSION);
 
         replaceLeader();
 
@@ -213,7 +214,7 @@ class HeldRequestsTest {
         });
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.NOTHING, reads);
         TestClient client = beginWithClientAt(1);
-        client.send(new Request.Multi(OpCode.MULTI_READ, List.of(new Request.Watchable(OpCode.GET_DATA, "/", false))));
+        client.send(Requests.multiRead(Requests.getData("/", false)));
         client.create("/deferred");
         ensemble.kill(2, 3);
         client.create("/held");
@@ -329,7 +330,7 @@ class HeldRequestsTest {
         client.create("/committed");
         loseRequests();
         client.create("/lost");
-        client.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        client.send(Requests.CLOSE_SESSION);
 
         replaceLeader();
 

@@ -79,10 +79,8 @@ class HeldSchedulesTest {
                 }
             }
             repair();
-            var servers = ensemble.servers.values();
             ensemble.run(3000);
-            ensemble.await(() -> ensemble.allServe() && FinalState.hasConverged(servers), 150);
-            FinalState.check(ensemble, servers, seed);
+            ensemble.await(() -> ensemble.allServe() && ensemble.haveSameState(), 150);
             ensemble.clients.forEach(this::check);
         }
 
@@ -139,6 +137,9 @@ class HeldSchedulesTest {
 
         private void check(TestClient client) {
             String context = "seed " + seed;
+            assertThat(client.acknowledged)
+                    .as(context)
+                    .allMatch(path -> ensemble.tree(1).find(path) != null);
             List<ServerMessage.Reply> replies = client.replies();
             assertThat(replies.stream().map(ServerMessage.Reply::xid).toList())
                     .as(context)

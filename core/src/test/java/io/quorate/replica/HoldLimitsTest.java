@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,7 +215,7 @@ class HoldLimitsTest {
         ensemble.begin();
         TestClient client = ensemble.open(1);
         ensemble.network.block(3, 1);
-        ensemble.resume(client, 2).send(new Request.Bare(OpCode.CLOSE_SESSION));
+        ensemble.resume(client, 2).send(Requests.CLOSE_SESSION);
         ensemble.kill(2, 3);
         client.exists("/");
         client.ping();
@@ -360,7 +361,7 @@ class HoldLimitsTest {
         TestClient client = ensemble.open(3);
         client.create("/lock", EPHEMERAL);
         ensemble.kill(1, 2);
-        client.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        client.send(Requests.CLOSE_SESSION);
 
         ensemble.passUntil(() -> ensemble.tree(3).find("/lock") == null);
 

@@ -3,11 +3,11 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
@@ -83,7 +83,7 @@ class HoldUnderScriptedLeaderTest {
     @ValueSource(booleans = {false, true})
     void lateCopyThatFailsFirstDisconnectsTheClient(boolean multi) {
         TestClient client = begin();
-        client.send(new Request.Multi(OpCode.MULTI, List.of(new Request.SetData("/", null, -1))));
+        client.send(Requests.multi(new Request.SetData("/", null, -1)));
         rejoin(client);
 
         leader.commit(leader.txn(client.session, 1, multi ? new Txn.Multi(List.of(MOVED)) : MOVED));
@@ -318,7 +318,7 @@ class HoldUnderScriptedLeaderTest {
         TestClient plain = begin();
         TestClient informed = leader.open();
         TestClient writing = leader.open();
-        informed.send(new Request.Watchable(OpCode.GET_DATA, "/keeper/feature_flags", false));
+        informed.send(Requests.getData("/keeper/feature_flags", false));
         writing.send(new Request.TryRemove("/a", -1));
         leader.breakLink();
         leader.lead(2);

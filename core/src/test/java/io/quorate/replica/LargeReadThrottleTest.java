@@ -6,8 +6,8 @@ import io.quorate.model.OpCode;
 import io.quorate.operation.ReadSettings;
 import io.quorate.operation.ResponseMemory;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 /// While response memory is exhausted, large reads and later requests of the same client are deferred. Other
 /// clients are not affected.
 final class LargeReadThrottleTest {
-    private static final Request LISTING =
-            new Request.Multi(OpCode.MULTI_READ, List.of(new Request.Watchable(OpCode.GET_CHILDREN, "/", false)));
+    private static final Request LISTING = Requests.multiRead(new Request.Watchable(OpCode.GET_CHILDREN, "/", false));
 
     private final TestEnsemble ensemble = new TestEnsemble(1, new Random(5));
     private final TestClient client = ensemble.client("c");

@@ -2,13 +2,13 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.leader.GlobalSessions;
 import io.quorate.replica.state.ReplicaClock;
@@ -40,11 +40,7 @@ class LocalSessionsInEnsemblesTest {
     }
 
     private ErrorCode created(TestClient client, String path, int flags) {
-        return answer(client, client.send(creation(path, flags)));
-    }
-
-    private static Request creation(String path, int flags) {
-        return new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), flags, 0);
+        return answer(client, client.send(Requests.create(path, null, flags)));
     }
 
     private long sessions() {
@@ -106,9 +102,11 @@ class LocalSessionsInEnsemblesTest {
         begin(NewSessions.UPGRADABLE);
         for (int position = 0; position < 3; position++) {
             TestClient client = ensemble.connectedClient("c" + position, FOLLOWER);
-            List<Request> parts = new ArrayList<>(
-                    List.of(creation("/a" + position, 0), creation("/b" + position, 0), creation("/c" + position, 0)));
-            parts.set(position, creation("/e" + position, 1));
+            List<Request> parts = new ArrayList<>(List.of(
+                    Requests.create("/a" + position, null, 0),
+                    Requests.create("/b" + position, null, 0),
+                    Requests.create("/c" + position, null, 0)));
+            parts.set(position, Requests.create("/e" + position, null, 1));
             assertThat(answer(client, client.send(new Request.Multi(OpCode.MULTI, List.copyOf(parts)))))
                     .isEqualTo(ErrorCode.OK);
             Tree tree = ensemble.tree(OTHER);
@@ -122,9 +120,9 @@ class LocalSessionsInEnsemblesTest {
     void closingALocalSessionCreatesNoTxn(long server) {
         begin(NewSessions.LOCAL);
         TestClient client = ensemble.connectedClient("c", server);
-        int write = client.send(creation("/a", 0));
-        int close = client.send(new Request.Bare(OpCode.CLOSE_SESSION));
-        int late = client.send(creation("/late", 0));
+        int write = client.send(Requests.create("/a", null, 0));
+        int close = client.send(Requests.CLOSE_SESSION);
+        int late = client.send(Requests.create("/late", null, 0));
 
         assertThat(answer(client, write)).isEqualTo(ErrorCode.OK);
         assertThat(answer(client, close)).isEqualTo(ErrorCode.OK);
@@ -140,8 +138,8 @@ class LocalSessionsInEnsemblesTest {
     void anUpgradedSessionIsClosedAsAnyOther() {
         begin(NewSessions.UPGRADABLE);
         TestClient client = ensemble.connectedClient("c", FOLLOWER);
-        client.send(creation("/e", 1));
-        int close = client.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        client.send(Requests.create("/e", null, 1));
+        int close = client.send(Requests.CLOSE_SESSION);
 
         assertThat(answer(client, close)).isEqualTo(ErrorCode.OK);
         assertThat(sessions()).isZero();
@@ -235,7 +233,7 @@ class LocalSessionsInEnsemblesTest {
         assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);
         sessions.onClosed(global);
         assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);
-        assertThat(sessions.checkWrite(local, new Request.Bare(OpCode.CLOSE_SESSION), there))
+        assertThat(sessions.checkWrite(local, Requests.CLOSE_SESSION, there))
                 .as("local sessions are not closed by txns")
                 .isEqualTo(ErrorCode.SESSION_EXPIRED);
     }

@@ -81,7 +81,7 @@ final class LockstepEnsemble extends TestEnsemble {
     /// Ends processes after the messages in flight have arrived. The other servers see their connections close.
     void kill(long... ids) {
         settle();
-        LongStream.of(ids).forEach(this::crash);
+        crash(ids);
         for (long id : ids) {
             servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(id))));
         }

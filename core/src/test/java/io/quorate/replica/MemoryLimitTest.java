@@ -11,6 +11,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +67,8 @@ final class MemoryLimitTest {
         return new Request.SetData(path, new byte[bytes], -1);
     }
 
-    private ErrorCode call(TestClient client, Request request) {
-        return ensemble.call(client, request).error();
-    }
-
     private List<ErrorCode> multi(TestClient client, Request... operations) {
-        Response body = ensemble.call(client, new Request.Multi(OpCode.MULTI, List.of(operations)))
-                .body();
+        Response body = ensemble.call(client, Requests.multi(operations)).body();
         return ((Response.Multi) body)
                 .results().stream().map(Response.Result::error).toList();
     }
@@ -80,7 +76,7 @@ final class MemoryLimitTest {
     /// Creates `/n0`, `/n1` and so on until that is refused, and returns how many were created.
     private int fill(TestClient client, int bytes, int flags) {
         for (int count = 0; count < 1000; count++) {
-            ErrorCode error = call(client, create("/n" + created++, bytes, flags));
+            ErrorCode error = ensemble.errorOf(client, create("/n" + created++, bytes, flags));
             if (error != OK) {
                 assertThat(error).isEqualTo(BAD_ARGUMENTS);
                 return count;
@@ -96,15 +92,15 @@ final class MemoryLimitTest {
 
         assertThat(ensemble.status(1).memory().full()).isTrue();
         assertThat(ensemble.status(1).memory().usedBytes()).isBetween(LIMIT, LIMIT + LIMIT / 64);
-        assertThat(call(client, set("/n1", 5000))).isEqualTo(BAD_ARGUMENTS);
-        assertThat(call(client, set("/n1", 2000))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, set("/n1", 5000))).isEqualTo(BAD_ARGUMENTS);
+        assertThat(ensemble.errorOf(client, set("/n1", 2000))).isEqualTo(OK);
         assertThat(ensemble.status(3).memory().refusedWrites()).isEqualTo(2);
         assertThat(ensemble.reports(Effect.Warning.class))
                 .singleElement()
                 .asString()
                 .contains("/n", "memory limit");
 
-        assertThat(call(client, new Request.Delete("/n0", -1))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, new Request.Delete("/n0", -1))).isEqualTo(OK);
         assertThat(ensemble.status(1).memory().full()).isFalse();
         assertThat(fill(client, 2000, PERSISTENT)).isOne();
     }
@@ -125,7 +121,8 @@ final class MemoryLimitTest {
         ensemble.crash(2);
         restart(new GuardSettings(true, 4 * LIMIT), 1, 3);
 
-        assertThat(call(connect(1), create("/more", 200_000, PERSISTENT))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(connect(1), create("/more", 200_000, PERSISTENT)))
+                .isEqualTo(OK);
         assertThat(ensemble.status(1).memory().limitBytes()).isEqualTo(4 * LIMIT);
     }
 
@@ -143,7 +140,7 @@ final class MemoryLimitTest {
 
     private void createPercentOfTheLimit(TestClient client, int percent) {
         for (int i = 0; i < percent; i++) {
-            assertThat(call(client, create("/n" + created++, (int) LIMIT / 100 - 128, PERSISTENT)))
+            assertThat(ensemble.errorOf(client, create("/n" + created++, (int) LIMIT / 100 - 128, PERSISTENT)))
                     .isEqualTo(OK);
         }
     }
@@ -197,7 +194,8 @@ final class MemoryLimitTest {
         });
         restart(heapFor(LIMIT), 1, 2, 3);
 
-        assertThat(call(connect(1), create("/more", 2000, PERSISTENT))).isEqualTo(grows ? OK : BAD_ARGUMENTS);
+        assertThat(ensemble.errorOf(connect(1), create("/more", 2000, PERSISTENT)))
+                .isEqualTo(grows ? OK : BAD_ARGUMENTS);
     }
 
     @Test
@@ -237,13 +235,14 @@ final class MemoryLimitTest {
         assertThat(fill(flood, 0, CONTAINER)).isZero();
         TestClient client = connect(2);
 
-        assertThat(call(client, create("/locks", 0, PERSISTENT))).isEqualTo(OK);
-        assertThat(call(client, create("/locks/a", 0, CONTAINER))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, create("/locks", 0, PERSISTENT))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, create("/locks/a", 0, CONTAINER))).isEqualTo(OK);
         for (int i = 0; i < 3; i++) {
-            assertThat(call(client, create("/locks/a/" + i, 30, EPHEMERAL))).isEqualTo(OK);
+            assertThat(ensemble.errorOf(client, create("/locks/a/" + i, 30, EPHEMERAL)))
+                    .isEqualTo(OK);
         }
-        assertThat(call(client, set("/n0", 2100))).isEqualTo(OK);
-        assertThat(call(client, create("/locks/b", 1, PERSISTENT))).isEqualTo(BAD_ARGUMENTS);
+        assertThat(ensemble.errorOf(client, set("/n0", 2100))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, create("/locks/b", 1, PERSISTENT))).isEqualTo(BAD_ARGUMENTS);
     }
 
     @Test
@@ -256,7 +255,7 @@ final class MemoryLimitTest {
             fill(flood, 500, EPHEMERAL);
         }
         int bytes = 2000;
-        while (call(client, set("/n0", bytes)) == OK) {
+        while (ensemble.errorOf(client, set("/n0", bytes)) == OK) {
             bytes += 500;
         }
 
@@ -274,14 +273,15 @@ final class MemoryLimitTest {
 
     @Test
     void aTreeFarAboveANewLimitServesSessionsAndEphemerals() {
-        assertThat(call(start(0), create("/large", 1_000_000, PERSISTENT))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(start(0), create("/large", 1_000_000, PERSISTENT)))
+                .isEqualTo(OK);
         ensemble.servers.keySet().forEach(ensemble::crash);
         TestClient client = start(LIMIT);
 
         assertThat(fill(client, 100, EPHEMERAL)).isGreaterThan(10);
         assertThat(fill(client, 0, PERSISTENT)).isZero();
-        assertThat(call(client, new Request.Delete("/large", -1))).isEqualTo(OK);
-        assertThat(call(client, create("/small", 2000, PERSISTENT))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, new Request.Delete("/large", -1))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(client, create("/small", 2000, PERSISTENT))).isEqualTo(OK);
     }
 
     @Test
@@ -327,7 +327,7 @@ final class MemoryLimitTest {
         assertThat(ensemble.tree(1).memoryBytes()).isBetween(LIMIT, LIMIT + LIMIT / 4 + 2048);
         old.disconnect();
         ensemble.connect(old, 2);
-        assertThat(call(old, create("/lock", 10, EPHEMERAL))).isEqualTo(OK);
+        assertThat(ensemble.errorOf(old, create("/lock", 10, EPHEMERAL))).isEqualTo(OK);
     }
 
     @Test

@@ -33,16 +33,10 @@ class MissedTxnsTest {
         ensemble.startServing();
         long leader = ensemble.leaderId();
         ensemble.connect(client, leader);
-        write(3);
+        ensemble.createMany(client, 3);
         away = leader == 1 ? 2 : 1;
         ensemble.crash(away);
-        write(MISSED);
-    }
-
-    private void write(int count) {
-        int before = client.acknowledged.size();
-        client.createMany(count);
-        ensemble.await(() -> client.acknowledged.size() == before + count, 20);
+        ensemble.createMany(client, MISSED);
     }
 
     @Test
@@ -157,7 +151,7 @@ class MissedTxnsTest {
     private void restartAndCatchUp() {
         ensemble.startCrashedServers();
         ensemble.await(ensemble::allServe, 60);
-        write(1);
+        ensemble.createMany(client, 1);
         ensemble.await(
                 () -> TestEnsemble.agree(
                         ensemble.servers.keySet(), id -> ensemble.tree(id).zxid()),

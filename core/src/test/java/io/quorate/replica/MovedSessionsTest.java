@@ -3,9 +3,8 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -91,7 +90,7 @@ class MovedSessionsTest {
     void unknownSessionNeedsNoTxn() {
         ensemble.begin();
         TestClient former = ensemble.open(1);
-        former.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        former.send(Requests.CLOSE_SESSION);
         ensemble.settle();
 
         assertThat(ensemble.resume(former, 2).expired).isEqualTo(1);

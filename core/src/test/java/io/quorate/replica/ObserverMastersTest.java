@@ -5,15 +5,14 @@ import static io.quorate.zab.quorum.TestConfigs.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member.Role;
 import io.quorate.zab.quorum.TestConfigs;
-import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -42,9 +41,8 @@ class ObserverMastersTest {
     void writesThroughAnObserverReachAllServers() {
         begin(THREE_VOTERS, 1);
         TestClient client = ensemble.connectedClient("c", 4);
-        client.createMany(20);
-        ensemble.await(() -> client.acknowledged.size() == 20, 5);
-        ensemble.await(this::haveSameState, 5);
+        ensemble.createMany(client, 20);
+        ensemble.await(ensemble::haveSameState, 5);
     }
 
     @Test
@@ -53,12 +51,11 @@ class ObserverMastersTest {
             begin(THREE_VOTERS, recent, recent);
             ensemble.crash(4);
             TestClient client = ensemble.connectedClient("c", 5);
-            client.createMany(20);
-            ensemble.await(() -> client.acknowledged.size() == 20, 5);
+            ensemble.createMany(client, 20);
             ensemble.start(4);
             ensemble.await(ensemble::allServe, 60);
             client.create();
-            ensemble.await(() -> client.acknowledged.size() == 21 && haveSameState(), 5);
+            ensemble.await(() -> client.acknowledged.size() == 21 && ensemble.haveSameState(), 5);
         }
     }
 
@@ -72,8 +69,7 @@ class ObserverMastersTest {
                     .as("seed %d:\n%s", seed, String.join("\n", ensemble.trace))
                     .isTrue();
             TestClient client = ensemble.connectedClient("c", 4);
-            client.create();
-            ensemble.await(() -> client.acknowledged.size() == 1, 5);
+            ensemble.createMany(client, 1);
         }
     }
 
@@ -90,12 +86,11 @@ class ObserverMastersTest {
             TestClient writer = ensemble.connectedClient("w", ensemble.leaderId());
             TestClient reader = ensemble.connectedClient("r", 4);
             TestClient neighbour = ensemble.connectedClient("n", masterOf(4));
-            neighbour.send(new Request.PathOnly(OpCode.SYNC, "/a"));
-            writer.create("/a", 0);
-            ensemble.await(() -> writer.inFlight() == 0, 5);
-            reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
-            Request read = new Request.Watchable(OpCode.GET_DATA, "/a", false);
-            assertThat(ensemble.call(reader, read).error()).isEqualTo(ErrorCode.OK);
+            neighbour.send(Requests.sync("/a"));
+            ensemble.create(writer, "/a", 0);
+            reader.send(Requests.sync("/a"));
+            Request read = Requests.getData("/a", false);
+            assertThat(ensemble.errorOf(reader, read)).isEqualTo(ErrorCode.OK);
         }
     }
 
@@ -103,17 +98,12 @@ class ObserverMastersTest {
     void sessionsMoveBetweenObserversAndTheirMaster() {
         begin(THREE_VOTERS, 3);
         TestClient client = ensemble.connectedClient("c", 4);
-        int written = 0;
         for (long next : new long[] {masterOf(4), 4, 5, ensemble.leaderId(), 5, masterOf(5), 4}) {
             // A server rejects a client that has seen a newer zxid.
-            ensemble.await(this::haveSameState, 5);
+            ensemble.await(ensemble::haveSameState, 5);
             client.connect(ensemble.server(next));
             ensemble.await(() -> hasHandshakes(client), 5);
-            client.create();
-            int expected = ++written;
-            assertThat(ensemble.runUntil(() -> client.acknowledged.size() == expected, 5))
-                    .as("a write through server %d", next)
-                    .isTrue();
+            ensemble.createMany(client, 1);
         }
         assertThat(client.expired).isZero();
     }
@@ -126,12 +116,12 @@ class ObserverMastersTest {
         TestClient client = ensemble.connectedClient("c", 4);
         TestClient shadow = new TestClient("shadow");
         shadow.takeOver(client);
-        ensemble.await(this::haveSameState, 5);
+        ensemble.await(ensemble::haveSameState, 5);
         client.connect(ensemble.server(5));
         ensemble.await(() -> hasHandshakes(client), 5);
         shadow.create("/late", 0);
         client.create();
-        ensemble.await(() -> client.acknowledged.size() == 1 && haveSameState(), 5);
+        ensemble.await(() -> client.acknowledged.size() == 1 && ensemble.haveSameState(), 5);
         assertThat(ensemble.tree(4).find("/late")).isNull();
     }
 
@@ -149,7 +139,7 @@ class ObserverMastersTest {
                 ensemble.step();
             }
             client.create();
-            int sync = client.send(new Request.PathOnly(OpCode.SYNC, "/"));
+            int sync = client.sync();
             assertThat(ensemble.runUntil(
                             () -> client.inFlight() == 0 && client.replyTo(sync).isPresent(), 5))
                     .as("seed %d:\n%s", seed, String.join("\n", ensemble.trace))
@@ -165,8 +155,7 @@ class ObserverMastersTest {
             client.ping();
             ensemble.run(200);
         }
-        client.create();
-        ensemble.await(() -> client.acknowledged.size() == 1, 5);
+        ensemble.createMany(client, 1);
         assertThat(client.expired).isZero();
     }
 
@@ -191,14 +180,7 @@ class ObserverMastersTest {
         ensemble.recentTxns = recentTxns;
         ensemble.service = new ServiceSettings(true, false, 0, kind, false);
         ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
-        ensemble.startAll();
-        ensemble.await(ensemble::allServe, 60);
-    }
-
-    private boolean haveSameState() {
-        return TestEnsemble.agree(
-                ensemble.servers.keySet(),
-                id -> List.of(ensemble.tree(id).zxid(), ensemble.tree(id).digest()));
+        ensemble.startServing();
     }
 
     private long masterOf(long observer) {

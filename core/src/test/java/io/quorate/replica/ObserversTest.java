@@ -3,8 +3,7 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
-import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.zab.quorum.ConfigLines;
@@ -25,8 +24,7 @@ class ObserversTest {
         assertThat(ensemble.leaderId()).isEqualTo(3);
         assertThat(ensemble.status(5).state()).isEqualTo(ServerState.OBSERVING);
         TestClient client = ensemble.connectedClient("c", 5);
-        client.create();
-        ensemble.await(() -> client.acknowledged.size() == 1, 5);
+        ensemble.createMany(client, 1);
         ensemble.run(300);
         assertThat(TestEnsemble.agree(ensemble.servers.keySet(), this::digestOnDisk))
                 .isTrue();
@@ -35,8 +33,7 @@ class ObserversTest {
     @Test
     void observersAreNoPartOfAQuorum() {
         begin(TestConfigs.withObservers(3, 2));
-        ensemble.crash(1);
-        ensemble.crash(2);
+        ensemble.crash(1, 2);
         ensemble.await(() -> ensemble.leader() == null, 20);
         ensemble.run(5_000);
         assertThat(ensemble.leader()).isNull();
@@ -53,8 +50,7 @@ class ObserversTest {
             ensemble.startServing();
             ensemble.crash(4);
             TestClient client = ensemble.connectedClient("c", 1);
-            client.createMany(20);
-            ensemble.await(() -> client.acknowledged.size() == 20, 5);
+            ensemble.createMany(client, 20);
             ensemble.start(4);
             ensemble.await(ensemble::allServe, 60);
             client.create();
@@ -79,10 +75,9 @@ class ObserversTest {
         begin(TestConfigs.withObservers(3, 1));
         TestClient writer = ensemble.connectedClient("w", 1);
         TestClient reader = ensemble.connectedClient("r", 4);
-        writer.create("/a", 0);
-        ensemble.await(() -> writer.inFlight() == 0, 5);
-        reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
-        int read = reader.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
+        ensemble.create(writer, "/a", 0);
+        reader.send(Requests.sync("/a"));
+        int read = reader.send(Requests.getData("/a", false));
         ensemble.run(500);
         assertThat(reader.replyTo(read).orElseThrow().error()).isEqualTo(ErrorCode.OK);
     }
@@ -100,8 +95,7 @@ class ObserversTest {
         }
         ensemble.await(() -> ensemble.leads(5), 60);
         TestClient client = ensemble.connectedClient("c", 5);
-        client.create();
-        ensemble.await(() -> client.acknowledged.size() == 1, 5);
+        ensemble.createMany(client, 1);
         ensemble.crash(4);
         ensemble.await(() -> ensemble.leader() == null, 20);
     }
@@ -118,12 +112,11 @@ class ObserversTest {
     }
 
     private TxnDigest digestOnDisk(long id) {
-        return ensemble.server(id).disk.recover().tree().digest();
+        return ensemble.treeOnDisk(id).digest();
     }
 
     private void begin(EnsembleConfig config) {
         ensemble = new TestEnsemble(config, new Random(11));
-        ensemble.startAll();
-        ensemble.await(ensemble::allServe, 60);
+        ensemble.startServing();
     }
 }

@@ -2,8 +2,7 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.OpCode;
-import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.peer.ServerState;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +20,10 @@ class OracleTest {
         TestClient client = ensemble.connectedClient("c", 2);
         long epoch = ensemble.server(2).disk.recover().currentEpoch();
         ensemble.crash(1);
-        write(client, 3);
-        client.send(new Request.PathOnly(OpCode.SYNC, "/"));
-        assertThat(ensemble.runUntil(() -> client.inFlight() == 0, 5))
-                .as("a sync")
-                .isTrue();
+        ensemble.createMany(client, 3);
+        ensemble.call(client, Requests.sync("/"));
         ensemble.run(800);
-        write(client, 4);
+        ensemble.createMany(client, 1);
         assertThat(ensemble.server(2).disk.recover().currentEpoch())
                 .as("no election")
                 .isEqualTo(epoch);
@@ -35,8 +31,8 @@ class OracleTest {
         ensemble.awaitAllServing();
         assertThat(ensemble.server(2).disk.recover().currentEpoch()).isEqualTo(epoch);
         ensemble.run(300);
-        assertThat(ensemble.server(1).disk.recover().tree().digest())
-                .isEqualTo(ensemble.server(2).disk.recover().tree().digest());
+        assertThat(ensemble.treeOnDisk(1).digest())
+                .isEqualTo(ensemble.treeOnDisk(2).digest());
     }
 
     @Test
@@ -47,7 +43,7 @@ class OracleTest {
         ensemble.crash(2);
         ensemble.await(() -> ensemble.leads(1), 20);
         TestClient client = ensemble.connectedClient("c", 1);
-        write(client, 1);
+        ensemble.createMany(client, 1);
         ensemble.start(2);
         ensemble.awaitAllServing();
         assertThat(ensemble.leaderId()).as("the restarted server follows").isEqualTo(1);
@@ -96,19 +92,14 @@ class OracleTest {
         permit(true, true);
         ensemble.startServing();
         ensemble.isolate(1);
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.servers.values().stream()
-                                .allMatch(server -> server.running().status().state() == ServerState.LEADING
-                                        && server.running().status().serving()),
-                        20))
-                .as("the oracle wrongly permits both servers")
-                .isTrue();
-        for (long id = 1; id <= 2; id++) {
-            ensemble.crash(id);
-        }
-        for (long id = 1; id <= 2; id++) {
-            ensemble.start(id);
-        }
+        // The oracle wrongly permits both servers.
+        ensemble.await(
+                () -> ensemble.allServe()
+                        && ensemble.leads(1)
+                        && ensemble.status(2).state() == ServerState.LEADING,
+                20);
+        ensemble.crash(1, 2);
+        ensemble.start(1, 2);
         // TestEnsemble fails if two servers lead in the same epoch.
         ensemble.run(5_000);
         permit(false, false);
@@ -121,8 +112,7 @@ class OracleTest {
         ensemble = new TestEnsemble(3, new Random(5));
         permit(true, true, true);
         ensemble.startServing();
-        ensemble.crash(1);
-        ensemble.crash(2);
+        ensemble.crash(1, 2);
         ensemble.run(5_000);
         assertThat(ensemble.leader()).isNull();
     }
@@ -130,14 +120,6 @@ class OracleTest {
     private void permit(boolean... mayLeadAlone) {
         for (int i = 0; i < mayLeadAlone.length; i++) {
             ensemble.oracle.put(i + 1L, mayLeadAlone[i]);
-        }
-    }
-
-    private void write(TestClient client, int total) {
-        while (client.acknowledged.size() < total) {
-            int before = client.acknowledged.size();
-            client.create();
-            ensemble.await(() -> client.acknowledged.size() > before, 5);
         }
     }
 }

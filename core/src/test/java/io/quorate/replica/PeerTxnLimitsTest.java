@@ -2,16 +2,13 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
-import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.protocol.client.Requests;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.tree.Tree;
+import io.quorate.tree.Trees;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
@@ -58,7 +55,7 @@ class PeerTxnLimitsTest {
     }
 
     private ErrorCode ask(long server, Request request) {
-        return ensemble.call(ensemble.connectedClient("c", server), request).error();
+        return ensemble.errorOf(ensemble.connectedClient("c", server), request);
     }
 
     @Test
@@ -94,10 +91,8 @@ class PeerTxnLimitsTest {
         settle();
         assertThat(write(1)).isEqualTo(ErrorCode.OK);
 
-        ensemble.crash(1);
-        ensemble.crash(2);
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.crash(1, 2);
+        ensemble.start(1, 2);
         settle();
         assertThat(write(2)).isEqualTo(ErrorCode.OK);
     }
@@ -106,8 +101,7 @@ class PeerTxnLimitsTest {
     void unknownServerIsAssumedToHaveZooKeepersLimit() {
         ensemble.txns.put(1L, BY_FILE);
         ensemble.txns.put(2L, BY_FILE);
-        ensemble.start(1);
-        ensemble.start(2);
+        ensemble.start(1, 2);
         settle();
         assertThat(write(2)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         ensemble.txns.put(3L, BY_FILE);
@@ -122,16 +116,13 @@ class PeerTxnLimitsTest {
         String deepest = "/a".repeat(1500);
         Tree tree = Tree.initial();
         for (int end = 2; end <= deepest.length(); end += 2) {
-            TxnHeader header = new TxnHeader(SessionId.NONE, 0, tree.zxid().next(), 0);
-            String path = deepest.substring(0, end);
-            tree = tree.apply(header, new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN, false, 1, 0))
-                    .tree();
+            tree = Trees.with(tree, deepest.substring(0, end), null);
         }
         for (TestEnsemble.Server server : ensemble.servers.values()) {
             server.disk.submit(new Effect.InstallSnapshot(tree));
             server.disk.executeNext(1);
         }
-        Request deeper = new Request.Create(OpCode.CREATE, deepest + "/a", null, Acl.OPEN, 0, 0);
+        Request deeper = Requests.create(deepest + "/a", null, 0);
         start(ZOOKEEPER, BY_OPTION, BY_OPTION);
         assertThat(ask(3, deeper)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(ensemble.trace).anyMatch(line -> line.contains("levels deep") && line.contains("server 1 may"));

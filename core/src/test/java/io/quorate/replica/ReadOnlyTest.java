@@ -9,6 +9,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ServerState;
@@ -37,8 +38,7 @@ class ReadOnlyTest {
     }
 
     private void loseQuorum() {
-        ensemble.crash(2);
-        ensemble.crash(3);
+        ensemble.crash(2, 3);
         ensemble.await(() -> status().readOnly(), 10);
     }
 
@@ -69,19 +69,10 @@ class ReadOnlyTest {
         return ((ServerMessage.Handshake) client.received.getFirst()).response();
     }
 
-    private static Request creation(String path, int flags) {
-        return new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), flags, 0);
-    }
-
-    private static Request exists(String path) {
-        return new Request.Watchable(OpCode.EXISTS, path, true);
-    }
-
     @Test
     void readOnlyModeMustBeEnabled() {
         begin(NewSessions.LOCAL, false);
-        ensemble.crash(2);
-        ensemble.crash(3);
+        ensemble.crash(2, 3);
         ensemble.run(10_000);
         assertThat(status().readOnly()).isFalse();
         TestClient reader = client("r", true);
@@ -92,8 +83,7 @@ class ReadOnlyTest {
     @Test
     void readOnlyModeStartsAfterTwoSecondsOfElection() {
         begin(NewSessions.LOCAL, true);
-        ensemble.crash(2);
-        ensemble.crash(3);
+        ensemble.crash(2, 3);
         ensemble.await(() -> status().state() == ServerState.LOOKING, 10);
         long lookingMillis = ensemble.nowMillis();
         ensemble.await(() -> status().readOnly(), 10);
@@ -130,7 +120,7 @@ class ReadOnlyTest {
         TestClient reader = connected("r", SURVIVOR, true);
 
         assertThat(handshake(reader).readOnly()).isTrue();
-        ServerMessage.Reply found = reply(reader, exists("/a"));
+        ServerMessage.Reply found = reply(reader, Requests.exists("/a", true));
         assertThat(found.error()).isEqualTo(ErrorCode.OK);
         assertThat(found.body()).isInstanceOf(Response.StatOnly.class);
         assertThat(found.zxid()).isEqualTo(written);
@@ -146,15 +136,15 @@ class ReadOnlyTest {
         loseQuorum();
         TestClient reader = connected("r", SURVIVOR, true);
         List<Request> requests = List.of(
-                creation("/b", 0),
-                creation("/e", 1),
+                Requests.create("/b", null, 0),
+                Requests.create("/e", null, 1),
                 new Request.Delete("/a", -1),
                 new Request.SetData("/a", null, -1),
                 new Request.SetAcl("/a", List.copyOf(Acl.OPEN), -1),
-                new Request.Multi(OpCode.MULTI, List.of(creation("/e", 1))),
+                Requests.multi(Requests.create("/e", null, 1)),
                 new Request.Malformed(OpCode.CREATE, "made so"),
                 new Request.Reconfig(null, null, null, -1),
-                new Request.PathOnly(OpCode.SYNC, "/"));
+                Requests.sync("/"));
         for (Request request : requests) {
             ServerMessage.Reply refusal = reply(reader, request);
             assertThat(refusal.error()).as(request.toString()).isEqualTo(ErrorCode.NOT_READ_ONLY);
@@ -162,7 +152,7 @@ class ReadOnlyTest {
         }
         ensemble.run(500);
         assertThat(status().zxid()).isEqualTo(written);
-        assertThat(ensemble.server(SURVIVOR).disk.recover().tree().zxid()).isEqualTo(written);
+        assertThat(ensemble.treeOnDisk(SURVIVOR).zxid()).isEqualTo(written);
     }
 
     @Test
@@ -212,8 +202,7 @@ class ReadOnlyTest {
         SessionId session = reader.session;
         reader.connect(ensemble.server(SURVIVOR));
         assertThat(reader.session).isEqualTo(session);
-        assertThat(reply(reader, new Request.Bare(OpCode.CLOSE_SESSION)).error())
-                .isEqualTo(ErrorCode.OK);
+        assertThat(reply(reader, Requests.CLOSE_SESSION).error()).isEqualTo(ErrorCode.OK);
         assertThat(reader.isConnected()).isFalse();
         assertThat(status().counts().localSessions()).isZero();
     }
@@ -249,17 +238,16 @@ class ReadOnlyTest {
         ensemble.isolate(2);
         ensemble.stuckDisks.add(3L);
         writer.create("/lost", 0);
-        ensemble.await(() -> ensemble.server(SURVIVOR).disk.recover().tree().find("/lost") != null, 5);
+        ensemble.await(() -> ensemble.treeOnDisk(SURVIVOR).find("/lost") != null, 5);
         loseQuorum();
         TestClient reader = connected("r", SURVIVOR, true);
-        assertThat(reply(reader, exists("/lost")).error()).isEqualTo(ErrorCode.OK);
+        assertThat(reply(reader, Requests.exists("/lost", true)).error()).isEqualTo(ErrorCode.OK);
 
         ensemble.crash(SURVIVOR);
         reader.session = SessionId.NONE;
         ensemble.stuckDisks.clear();
         ensemble.heal();
-        ensemble.start(2);
-        ensemble.start(3);
+        ensemble.start(2, 3);
         ensemble.await(() -> ensemble.leader() != null, 20);
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         assertThat(leader.running().tree().find("/lost")).isNull();

@@ -5,7 +5,6 @@ import static io.quorate.zab.quorum.TestConfigs.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
-import io.quorate.auth.Schemes;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -26,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -37,8 +35,7 @@ class ReconfigurationTest {
 
     private static TestEnsemble reconfigurable(int size, long seed) {
         TestEnsemble ensemble = new TestEnsemble(size, new Random(seed));
-        ensemble.membership = new MembershipSettings(true, false, ObserverSettings.DEFAULT);
-        ensemble.auth = new AuthSettings(true, Schemes.USUAL, Set.of(), false);
+        ensemble.enableReconfig();
         return ensemble;
     }
 
@@ -75,8 +72,7 @@ class ReconfigurationTest {
         assertThat(state(4)).isEqualTo(ServerState.FOLLOWING);
         reconfig(2, serverLine(4, Role.PARTICIPANT) + "," + serverLine(5, Role.PARTICIPANT), null);
         awaitSameState(1, 2, 3, 4, 5);
-        ensemble.crash(1);
-        ensemble.crash(2);
+        ensemble.crash(1, 2);
         create(5, "/with-three-of-five");
     }
 
@@ -125,8 +121,7 @@ class ReconfigurationTest {
         awaitSameState(1, 2, 3, 4, 5);
         reconfig(3, null, "1,2");
         ensemble.await(() -> LongStream.of(3, 4, 5).anyMatch(ensemble::leads), 20);
-        ensemble.crash(1);
-        ensemble.crash(2);
+        ensemble.crash(1, 2);
         create(4, "/by-three");
         awaitSameState(3, 4, 5);
     }
@@ -146,9 +141,7 @@ class ReconfigurationTest {
         assertThat(error(1, null, "1,2,3", null, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(error(1, null, null, "nonsense=1", -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         ensemble.auth = AuthSettings.DEFAULT;
-        ensemble.crash(1);
-        ensemble.crash(2);
-        ensemble.crash(3);
+        ensemble.crash(1, 2, 3);
         ensemble.startServing();
         assertThat(error(1, null, "3", null, -1)).isEqualTo(ErrorCode.NO_AUTH);
     }
@@ -229,8 +222,7 @@ class ReconfigurationTest {
     void restartedServerLearnsTheNewConfiguration() {
         ensemble.startServing();
         ensemble.crash(1);
-        ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
-        settle(4);
+        startNonVoter(4);
         reconfig(2, serverLine(4, Role.PARTICIPANT), null);
         ensemble.start(1);
         settle(1);
@@ -262,8 +254,7 @@ class ReconfigurationTest {
         for (int seed = 1; seed <= 30; seed++) {
             ensemble = reconfigurable(3, seed);
             ensemble.startServing();
-            ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
-            settle(4);
+            startNonVoter(4);
             TestClient client = connected(3);
             client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
             for (int i = 0; i < seed; i++) {
@@ -284,8 +275,7 @@ class ReconfigurationTest {
         for (int seed = 1; seed <= 20; seed++) {
             ensemble = reconfigurable(1, seed);
             ensemble.startServing();
-            ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
-            settle(4);
+            startNonVoter(4);
             TestClient client = connected(1);
             ensemble.isolate(4);
             client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
@@ -306,8 +296,7 @@ class ReconfigurationTest {
         for (int seed = 1; seed <= 20; seed++) {
             ensemble = reconfigurable(1, seed);
             ensemble.startServing();
-            ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
-            settle(4);
+            startNonVoter(4);
             TestClient client = connected(1);
             ensemble.stuckDisks.add(4L);
             client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
@@ -317,11 +306,9 @@ class ReconfigurationTest {
             client.createMany(5);
             Zxid held = ensemble.server(1).disk.last();
             ensemble.await(() -> ensemble.server(4).disk.last().isAfter(held), 5);
-            ensemble.crash(1);
-            ensemble.crash(4);
+            ensemble.crash(1, 4);
             ensemble.stuckDisks.clear();
-            ensemble.start(1);
-            ensemble.start(4);
+            ensemble.start(1, 4);
             settle(1, 4);
             awaitSameState(1, 4);
         }
@@ -333,8 +320,7 @@ class ReconfigurationTest {
     void outdatedConfigurationDoesNotLetAServerLeadAlone() {
         ensemble = reconfigurable(1, 5);
         ensemble.startServing();
-        ensemble.start(2, with(ensemble.config, 2, Role.PARTICIPANT));
-        settle(2);
+        startNonVoter(2);
         reconfig(1, serverLine(2, Role.PARTICIPANT), null);
         reconfig(1, null, "1");
         ensemble.await(() -> ensemble.leads(2), 20);
@@ -425,7 +411,7 @@ class ReconfigurationTest {
             ensemble.network.mute.addAll(List.of(1L, 2L));
             client.send(change);
             ensemble.await(() -> LongStream.rangeClosed(1, 3).allMatch(this::hasLoggedAChange), 10);
-            LongStream.rangeClosed(1, 3).forEach(ensemble::crash);
+            ensemble.crash(1, 2, 3);
             ensemble.network.mute.clear();
             ensemble.startAll();
             settle(1, 2);
@@ -443,6 +429,11 @@ class ReconfigurationTest {
 
     private void settle(long... ids) {
         ensemble.await(() -> LongStream.of(ids).allMatch(ensemble::serves), 90);
+    }
+
+    private void startNonVoter(long id) {
+        ensemble.start(id, with(ensemble.config, id, Role.PARTICIPANT));
+        settle(id);
     }
 
     private ServerState state(long id) {
@@ -507,9 +498,7 @@ class ReconfigurationTest {
                 () -> all.stream().allMatch(ensemble::serves)
                         && TestEnsemble.agree(all, this::text)
                         && TestEnsemble.agree(all, this::saved)
-                        && TestEnsemble.agree(
-                                all,
-                                id -> ensemble.server(id).disk.recover().tree().digest()),
+                        && TestEnsemble.agree(all, id -> ensemble.treeOnDisk(id).digest()),
                 90);
     }
 }

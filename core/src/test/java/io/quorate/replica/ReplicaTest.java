@@ -2,13 +2,14 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ServerState;
@@ -18,19 +19,20 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Basic scenarios, with whole ensembles in one thread.
 class ReplicaTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
-    private void await(TestClient client) {
-        ensemble.await(() -> client.inFlight() == 0, 5);
+    @BeforeEach
+    void start() {
+        ensemble.startServing();
     }
 
     @Test
     void threeFreshServersElectTheLargestIdAndServe() {
-        ensemble.startServing();
         assertThat(ensemble.leaderId()).isEqualTo(3);
         assertThat(ensemble.status(1).state()).isEqualTo(ServerState.FOLLOWING);
     }
@@ -38,20 +40,17 @@ class ReplicaTest {
     @Test
     void standaloneServerServes() {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
-        alone.startAll();
-        alone.await(alone::allServe, 5);
+        alone.startServing();
         assertThat(alone.status(1).zxid()).isEqualTo(Zxid.ZERO);
     }
 
     @Test
     void readAfterSyncSeesAWriteThroughAnotherServer() {
-        ensemble.startServing();
         TestClient writer = ensemble.connectedClient("w", 1);
         TestClient reader = ensemble.connectedClient("r", 2);
-        writer.create("/a", 0);
-        await(writer);
-        int sync = reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
-        int read = reader.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
+        ensemble.create(writer, "/a", 0);
+        int sync = reader.send(Requests.sync("/a"));
+        int read = reader.send(Requests.getData("/a", false));
         ensemble.run(500);
         List<ServerMessage.Reply> replies = reader.replies();
         assertThat(replies).hasSize(2);
@@ -71,12 +70,11 @@ class ReplicaTest {
             List<Integer> asked = new ArrayList<>();
             List<Integer> earlyReads = new ArrayList<>();
             for (String path : List.of("/a", "/b", "/c")) {
-                asked.add(client.send(new Request.PathOnly(OpCode.SYNC, "/")));
-                int read = client.send(new Request.Watchable(OpCode.EXISTS, path, false));
+                asked.add(client.sync());
+                int read = client.send(Requests.exists(path, false));
                 asked.add(read);
                 earlyReads.add(read);
-                asked.add(
-                        client.send(new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0)));
+                asked.add(client.send(Requests.create(path, new byte[0], 0)));
             }
             ensemble.run(1_000);
             List<ServerMessage.Reply> replies = client.replies();
@@ -93,11 +91,9 @@ class ReplicaTest {
 
     @Test
     void reconnectingFollowerKeepsCommittedTxnsThatTheLeaderHasNotFlushed() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
         ensemble.stuckDisks.add(3L);
-        client.create("/kept", 0);
-        await(client);
+        ensemble.create(client, "/kept", 0);
         Zxid kept = ensemble.server(1).disk.last();
         ensemble.isolate(2);
         ensemble.heal();
@@ -114,7 +110,6 @@ class ReplicaTest {
 
     @Test
     void reconnectingFollowerServesOnlyWhenItsTxnsAreCommitted() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 3);
         ensemble.stuckDisks.add(1L);
         ensemble.stuckDisks.add(3L);
@@ -132,13 +127,12 @@ class ReplicaTest {
         ensemble.awaitAllServing();
         assertThat(ensemble.status(2).zxid()).isEqualTo(held);
         ensemble.stuckDisks.clear();
-        await(client);
+        ensemble.await(() -> client.inFlight() == 0, 5);
         assertThat(client.acknowledged).containsExactly("/held");
     }
 
     @Test
     void aFailedWriteTakesAZxidLikeAnyOther() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 3);
         client.send(new Request.Delete("/none", -1));
         ensemble.run(300);
@@ -149,7 +143,6 @@ class ReplicaTest {
 
     @Test
     void onlyAMalformedMultiConsumesAZxid() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
         for (OpCode op : List.of(OpCode.CREATE, OpCode.MULTI, OpCode.GET_DATA)) {
             int xid = client.send(new Request.Malformed(op, "for a test"));
@@ -164,7 +157,6 @@ class ReplicaTest {
 
     @Test
     void malformedCredentialsCloseTheConnection() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
         client.send(new Request.Malformed(OpCode.AUTH, "for a test"));
         assertThat(client.isConnected()).isFalse();
@@ -172,13 +164,11 @@ class ReplicaTest {
 
     @Test
     void watchEventPrecedesRepliesThatShowTheChange() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
-        client.create("/a", 0);
-        await(client);
-        client.send(new Request.Watchable(OpCode.GET_DATA, "/a", true));
+        ensemble.create(client, "/a", 0);
+        client.send(Requests.getData("/a", true));
         client.send(new Request.SetData("/a", new byte[] {2}, -1));
-        client.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
+        client.send(Requests.getData("/a", false));
         ensemble.run(500);
         List<ServerMessage> last = client.received.subList(client.received.size() - 4, client.received.size());
         assertThat(last.get(0)).isInstanceOf(ServerMessage.Reply.class);
@@ -189,11 +179,9 @@ class ReplicaTest {
 
     @Test
     void watchesAreListedLocallyAndExpiriesOnTheLeader() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
-        client.create("/mine", 1);
-        await(client);
-        client.send(new Request.Watchable(OpCode.GET_DATA, "/mine", true));
+        ensemble.create(client, "/mine", 1);
+        client.send(Requests.getData("/mine", true));
         ensemble.run(100);
 
         SessionsAndWatches atFollower = ensemble.server(1).running().sessionsAndWatches();
@@ -214,10 +202,8 @@ class ReplicaTest {
 
     @Test
     void aSessionSurvivesTheLeaderAndItsEphemeralsWithIt() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
-        client.create("/mine", 1);
-        await(client);
+        ensemble.create(client, "/mine", 1);
         ensemble.crash(3);
         ensemble.await(() -> !client.isConnected() || ensemble.leader() != null, 20);
         ensemble.await(() -> ensemble.leader() != null && ensemble.status(1).serving(), 20);
@@ -230,10 +216,9 @@ class ReplicaTest {
 
     @Test
     void nothingIsAnsweredAfterTheSessionHasBeenClosed() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
-        int close = client.send(new Request.Bare(OpCode.CLOSE_SESSION));
-        client.send(new Request.Watchable(OpCode.EXISTS, "/", false));
+        int close = client.send(Requests.CLOSE_SESSION);
+        client.send(Requests.exists("/", false));
         ensemble.run(500);
         assertThat(client.isConnected()).isFalse();
         assertThat(((ServerMessage.Reply) client.received.getLast()).xid()).isEqualTo(close);
@@ -241,10 +226,8 @@ class ReplicaTest {
 
     @Test
     void expiredSessionAndItsEphemeralsAreRemovedOnAllServers() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
-        client.create("/mine", 1);
-        await(client);
+        ensemble.create(client, "/mine", 1);
         ensemble.server(1).post(new Event.ClientDisconnected(new ConnectionId(-1)));
         ensemble.run(500);
         assertThat(ensemble.status(2).counts().ephemerals()).isEqualTo(1);
@@ -257,7 +240,6 @@ class ReplicaTest {
 
     @Test
     void pausedLeaderReadsPingsBeforeItExpiresSessions() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 3);
         ensemble.sleep(1800);
         TestEnsemble.Server leader = ensemble.server(3);
@@ -273,7 +255,6 @@ class ReplicaTest {
 
     @Test
     void writeThroughTheSessionsPreviousServerIsRejected() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
         TestClient moved = ensemble.client("c2");
         moved.session = client.session;
@@ -284,43 +265,33 @@ class ReplicaTest {
         ensemble.run(300);
         assertThat(client.acknowledged).isEmpty();
         assertThat(client.isConnected()).as("disconnected without a reply").isFalse();
-        moved.create("/new", 0);
-        await(moved);
+        ensemble.create(moved, "/new", 0);
         assertThat(moved.acknowledged).containsExactly("/new");
     }
 
     @Test
     void aWrongPasswordNeitherResumesASessionNorDisturbsIt() {
-        ensemble.startServing();
         TestClient owner = ensemble.connectedClient("c", 1);
-        ensemble.server(1)
-                .post(new Event.ClientHandshake(
-                        new ConnectionId(999_999),
-                        new io.quorate.protocol.client.ConnectRequest(
-                                0, Zxid.ZERO, 1000, owner.session, new byte[16], true, false),
-                        "127.0.0.1"));
+        var request = new ConnectRequest(0, Zxid.ZERO, 1000, owner.session, new byte[16], true, false);
+        ensemble.server(1).post(new Event.ClientHandshake(new ConnectionId(999_999), request, "127.0.0.1"));
         ensemble.run(200);
-        owner.create("/still", 0);
-        await(owner);
+        ensemble.create(owner, "/still", 0);
         assertThat(owner.acknowledged).containsExactly("/still");
     }
 
     @Test
     void aDeposedLeaderAnswersNoSync() {
-        ensemble.startServing();
         TestClient behind = ensemble.connectedClient("b", 3);
         ensemble.isolate(3);
-        int sync = behind.send(new Request.PathOnly(OpCode.SYNC, "/"));
+        int sync = behind.sync();
         ensemble.run(2000);
         assertThat(behind.replyTo(sync)).isEmpty();
     }
 
     @Test
     void uncommittedTxnsAreTruncatedWhenTheOldLeaderReturns() {
-        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 3);
-        client.create("/kept", 0);
-        await(client);
+        ensemble.create(client, "/kept", 0);
         ensemble.run(300);
         ensemble.isolate(3);
         client.create("/orphan", 0);
@@ -329,14 +300,13 @@ class ReplicaTest {
         ensemble.heal();
         ensemble.await(() -> ensemble.leader() != null, 20);
         TestClient other = ensemble.connectedClient("o", 2);
-        other.create("/new", 0);
-        await(other);
+        ensemble.create(other, "/new", 0);
         ensemble.start(3);
         ensemble.awaitAllServing();
         ensemble.run(500);
-        assertThat(ensemble.server(3).disk.recover().tree().find("/orphan")).isNull();
-        assertThat(ensemble.server(3).disk.recover().tree().find("/new")).isNotNull();
-        assertThat(ensemble.server(3).disk.recover().tree().find("/kept")).isNotNull();
+        assertThat(ensemble.treeOnDisk(3).find("/orphan")).isNull();
+        assertThat(ensemble.treeOnDisk(3).find("/new")).isNotNull();
+        assertThat(ensemble.treeOnDisk(3).find("/kept")).isNotNull();
     }
 
     /// As with the data directory of a server that did not record its start time.
@@ -344,8 +314,7 @@ class ReplicaTest {
     void newSessionIdsSkipThoseOfLiveSessions() {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
         long began = alone.nowMillis();
-        alone.startAll();
-        alone.await(alone::allServe, 10);
+        alone.startServing();
         SessionId first = alone.connectedClient("first", 1).session;
         alone.crash(1);
         alone.sleep((int) (began - alone.nowMillis()));

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,15 +30,6 @@ class RestorationTest {
         int received = client.received.size();
         client.connect(ensemble.server(to));
         ensemble.await(() -> client.received.size() > received, 5);
-    }
-
-    private void create(TestClient client, String path, int flags) {
-        client.create(path, flags);
-        ensemble.await(() -> client.inFlight() == 0, 5);
-    }
-
-    private Tree tree(long server) {
-        return ensemble.tree(server);
     }
 
     private void restore(long server, Tree tree) {
@@ -58,38 +48,38 @@ class RestorationTest {
     void restoreDiscardsLaterWritesAndGetsTheHighestZxid() {
         ensemble.startServing();
         TestClient writer = ensemble.connectedClient("writer", 1);
-        create(writer, "/kept", 0);
-        Tree before = tree(1);
-        create(writer, "/lost", 0);
-        Zxid last = tree(1).zxid();
+        ensemble.create(writer, "/kept", 0);
+        Tree before = ensemble.tree(1);
+        ensemble.create(writer, "/lost", 0);
+        Zxid last = ensemble.tree(1).zxid();
 
         restore(1, before);
         assertThat(writer.isConnected())
                 .as("no client is served during the restore")
                 .isFalse();
         ensemble.awaitAllServing();
-        assertThat(children(tree(1))).containsExactly("/kept");
-        assertThat(tree(1).digest()).isEqualTo(before.digest());
-        assertThat(tree(1).zxid()).as("zxids do not go back").isGreaterThan(last);
+        assertThat(children(ensemble.tree(1))).containsExactly("/kept");
+        assertThat(ensemble.tree(1).digest()).isEqualTo(before.digest());
+        assertThat(ensemble.tree(1).zxid()).as("zxids do not go back").isGreaterThan(last);
 
         ensemble.crash(1);
         ensemble.start(1);
         ensemble.awaitAllServing();
-        assertThat(children(tree(1))).as("after a restart").containsExactly("/kept");
+        assertThat(children(ensemble.tree(1))).as("after a restart").containsExactly("/kept");
     }
 
     @Test
     void sessionsSurviveUnlessTheirEphemeralsChange() {
         ensemble.startServing();
         TestClient keeper = ensemble.connectedClient("keeper", 1);
-        create(keeper, "/lock", EPHEMERAL);
+        ensemble.create(keeper, "/lock", EPHEMERAL);
         TestClient releaser = ensemble.connectedClient("releaser", 1);
-        create(releaser, "/released", EPHEMERAL);
-        Tree before = tree(1);
+        ensemble.create(releaser, "/released", EPHEMERAL);
+        Tree before = ensemble.tree(1);
         releaser.send(new Request.Delete("/released", -1));
         TestClient newcomer = ensemble.connectedClient("newcomer", 1);
         TestClient locker = ensemble.connectedClient("locker", 1);
-        create(locker, "/taken", EPHEMERAL);
+        ensemble.create(locker, "/taken", EPHEMERAL);
 
         restore(1, before);
         ensemble.awaitAllServing();
@@ -102,17 +92,17 @@ class RestorationTest {
         assertThat(locker.expired)
                 .as("would assume a lock that no longer exists")
                 .isOne();
-        assertThat(children(tree(1))).containsExactly("/lock");
+        assertThat(children(ensemble.tree(1))).containsExactly("/lock");
     }
 
     @Test
     void watchesFireAfterARestore() {
         ensemble.startServing();
         TestClient watcher = ensemble.connectedClient("watcher", 1);
-        create(watcher, "/config", 0);
-        Tree before = tree(1);
-        create(watcher, "/other", 0);
-        long seen = tree(1).zxid().value();
+        ensemble.create(watcher, "/config", 0);
+        Tree before = ensemble.tree(1);
+        ensemble.create(watcher, "/other", 0);
+        long seen = ensemble.tree(1).zxid().value();
 
         restore(1, before);
         ensemble.awaitAllServing();
@@ -130,19 +120,16 @@ class RestorationTest {
         ensemble = new TestEnsemble(3, new Random(5));
         ensemble.startServing();
         TestClient writer = ensemble.connectedClient("writer", 1);
-        create(writer, "/kept", 0);
+        ensemble.create(writer, "/kept", 0);
         long leader = ensemble.leaderId();
-        Tree before = tree(leader);
-        create(writer, "/lost", 0);
+        Tree before = ensemble.tree(leader);
+        ensemble.create(writer, "/lost", 0);
 
         restore(leader, before);
-        assertThat(ensemble.runUntil(
-                        () -> ensemble.allServe() && children(tree(1)).equals(List.of("/kept")), 20))
-                .as("the state is restored:\n%s", String.join("\n", ensemble.trace))
-                .isTrue();
+        ensemble.await(() -> ensemble.allServe() && children(ensemble.tree(1)).equals(List.of("/kept")), 20);
         for (long server = 1; server <= 3; server++) {
-            assertThat(children(tree(server))).containsExactly("/kept");
-            assertThat(tree(server).digest()).isEqualTo(before.digest());
+            assertThat(children(ensemble.tree(server))).containsExactly("/kept");
+            assertThat(ensemble.tree(server).digest()).isEqualTo(before.digest());
         }
         connect(writer, 1);
         assertThat(writer.expired).isOne();
@@ -165,16 +152,16 @@ class RestorationTest {
         leader.post(new Event.RestoreRequested(snapshot.withZxid(Zxid.of(1, 1))));
         ensemble.await(leader.disk::isIdle, 5);
         if (allCrash) {
-            LongStream.rangeClosed(1, 3).forEach(ensemble::crash);
-            LongStream.rangeClosed(1, 3).forEach(ensemble::start);
+            ensemble.crash(1, 2, 3);
+            ensemble.start(1, 2, 3);
         }
         ensemble.run(500);
         ensemble.awaitAllServing();
 
         if (allCrash) {
-            create(ensemble.connectedClient("writer", 1), "/new", 0);
+            ensemble.create(ensemble.connectedClient("writer", 1), "/new", 0);
         }
-        assertThat(tree(1).zxid()).isGreaterThan(newest);
+        assertThat(ensemble.tree(1).zxid()).isGreaterThan(newest);
     }
 
     /// The leader crashes after it has saved the snapshot, but before any follower has it. The snapshot's own
@@ -184,7 +171,7 @@ class RestorationTest {
         ensemble = new TestEnsemble(3, new Random(5));
         ensemble.startServing();
         TestClient writer = ensemble.connectedClient("writer", 1);
-        create(writer, "/kept", 0);
+        ensemble.create(writer, "/kept", 0);
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         assertThat(leader.id.value()).isNotEqualTo(1);
         leader.post(new Event.RestoreRequested(Tree.initial().withZxid(Zxid.of(9, 1))));
@@ -194,12 +181,12 @@ class RestorationTest {
         ensemble.await(() -> ensemble.leader() != null, 20);
         ensemble.await(() -> ensemble.status(1).serving(), 20);
         connect(writer, 1);
-        create(writer, "/since", 0);
+        ensemble.create(writer, "/since", 0);
 
         ensemble.start(leader.id.value());
         ensemble.awaitAllServing();
         for (long server = 1; server <= 3; server++) {
-            assertThat(children(tree(server))).containsExactly("/kept", "/since");
+            assertThat(children(ensemble.tree(server))).containsExactly("/kept", "/since");
         }
     }
 
@@ -208,11 +195,11 @@ class RestorationTest {
         ensemble = new TestEnsemble(3, new Random(5));
         ensemble.startServing();
         TestClient writer = ensemble.connectedClient("writer", 1);
-        create(writer, "/kept", 0);
+        ensemble.create(writer, "/kept", 0);
         long leader = ensemble.leaderId();
         restore(leader == 1 ? 2 : 1, Tree.initial());
         ensemble.run(500);
-        assertThat(children(tree(leader))).containsExactly("/kept");
+        assertThat(children(ensemble.tree(leader))).containsExactly("/kept");
         assertThat(writer.isConnected()).isTrue();
     }
 }

@@ -35,12 +35,6 @@ final class RollbackTest {
         assertThat(client.acknowledged).containsExactly(path);
     }
 
-    private void start(long... servers) {
-        for (long server : servers) {
-            ensemble.start(server);
-        }
-    }
-
     private void assertAllHave(String path) {
         ensemble.passUntil(ensemble::allServe);
         ensemble.pass(ANNOUNCED_MILLIS);
@@ -66,7 +60,7 @@ final class RollbackTest {
         write(3, "/kept");
         ensemble.kill(2, 3);
         restore.run();
-        start(1, 2);
+        ensemble.start(1, 2);
     }
 
     private void assertWaitsForServer3() {
@@ -74,7 +68,7 @@ final class RollbackTest {
         assertThat(ensemble.leader()).isNull();
         assertThat(ensemble.status(2).rejoining().reason()).isEqualTo(Rejoin.OUTDATED);
 
-        start(3);
+        ensemble.start(3);
         assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(2000);
         assertAllHave("/kept");
         assertNothingKept();
@@ -95,7 +89,7 @@ final class RollbackTest {
     void aCopyFromBeforeARestartElectsNoLeader() {
         ensemble.kill(2);
         Runnable restore = disk(2).copy();
-        start(2);
+        ensemble.start(2);
         ensemble.passUntilServing(2);
         ensemble.pass(ANNOUNCED_MILLIS);
         loseAWriteOnServer2(restore);
@@ -112,7 +106,7 @@ final class RollbackTest {
         ensemble.kill(2, 3);
         restore.run();
         ensemble.heal();
-        start(2);
+        ensemble.start(2);
 
         assertWaitsForServer3();
     }
@@ -121,13 +115,13 @@ final class RollbackTest {
     void theWaitDoesNotDelayALeaderThatReturnsAtOnce() {
         ensemble.kill(2);
         Runnable restore = disk(2).copy();
-        start(2);
+        ensemble.start(2);
         ensemble.passUntilServing(2);
         ensemble.pass(ANNOUNCED_MILLIS);
         loseAWriteOnServer2(restore);
         ensemble.pass(300);
 
-        start(3);
+        ensemble.start(3);
 
         assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(2000);
     }
@@ -139,7 +133,7 @@ final class RollbackTest {
         write(5, "/seen");
         ensemble.kill(1, 2);
         restore.run();
-        start(2);
+        ensemble.start(2);
 
         assertThat(ensemble.passUntilServing(2)).isBetween(40_000, 41_000);
     }
@@ -155,12 +149,12 @@ final class RollbackTest {
         loseAWriteOnServer2(disk(2).copy());
         ensemble.passUntilServing(1, 2);
 
-        start(3);
+        ensemble.start(3);
 
         assertAllHave("/zookeeper");
         assertKeptBy(3, "/kept");
         ensemble.kill(3);
-        start(3);
+        ensemble.start(3);
         assertAllHave("/zookeeper");
         assertThat(disk(3).kept).hasSize(1);
     }
@@ -173,7 +167,7 @@ final class RollbackTest {
         write(1, "/later");
         ensemble.kill(1);
 
-        start(3);
+        ensemble.start(3);
 
         assertThat(ensemble.passUntilServing(2, 3)).isLessThan(2000);
         assertKeptBy(3, "/kept");
@@ -184,20 +178,20 @@ final class RollbackTest {
         write(3, "/earlier");
         Runnable restore = disk(2).copy();
         ensemble.kill(1, 2, 3);
-        start(2, 3);
+        ensemble.start(2, 3);
         ensemble.passUntilServing(2, 3);
         write(3, "/kept");
         ensemble.kill(2, 3);
         restore.run();
         // The epoch gets a second leader.
         ensemble.leaders.clear();
-        start(1, 2);
+        ensemble.start(1, 2);
         ensemble.passUntilServing(1, 2);
         write(1, "/later");
         write(1, "/last");
         assertThat(ensemble.status(1).epoch()).isEqualTo(disk(3).last().epoch());
 
-        start(3);
+        ensemble.start(3);
 
         assertAllHave("/later");
         assertKeptBy(3, "/kept");
@@ -213,7 +207,7 @@ final class RollbackTest {
         write(1, "/later");
 
         ensemble.guards = new GuardSettings(true, 0);
-        start(3);
+        ensemble.start(3);
 
         assertAllHave("/later");
         assertKeptBy(3, "/kept");
@@ -233,7 +227,7 @@ final class RollbackTest {
         ensemble.passUntilServing(1, 2);
         write(1, "/later");
 
-        start(3);
+        ensemble.start(3);
 
         assertAllHave("/later");
         assertThat(ensemble.lastSynchronization(3)).startsWith("trunc");
@@ -253,7 +247,7 @@ final class RollbackTest {
         restores.forEach(Runnable::run);
 
         for (long id = 1; id <= 3; id++) {
-            start(id);
+            ensemble.start(id);
             ensemble.pass(1000);
         }
 
@@ -265,14 +259,14 @@ final class RollbackTest {
     @Test
     void anEnsembleMayStartOnCopiesOfOneServersDirectory() {
         ensemble.kill(2);
-        start(2);
+        ensemble.start(2);
         ensemble.passUntilServing(2);
         write(3, "/before");
         ensemble.kill(1, 2, 3);
         disk(2).roster = disk(1).roster;
         disk(2).progress = disk(1).progress;
 
-        start(1, 2);
+        ensemble.start(1, 2);
 
         ensemble.passUntilServing(1, 2);
     }
@@ -285,7 +279,7 @@ final class RollbackTest {
         ensemble.kill(1, 2, 3);
         restores.forEach(Runnable::run);
 
-        start(1, 2);
+        ensemble.start(1, 2);
 
         ensemble.passUntilServing(1, 2);
     }
@@ -311,7 +305,7 @@ final class RollbackTest {
             disk(id).loseTxnsAfter(synced);
         }
 
-        start(1, 2);
+        ensemble.start(1, 2);
 
         ensemble.passUntilServing(1, 2);
     }
@@ -323,7 +317,7 @@ final class RollbackTest {
         disk(2).progress = Progress.NONE;
         disk(2).roster = Roster.EMPTY;
 
-        start(1, 2);
+        ensemble.start(1, 2);
 
         ensemble.passUntilServing(1, 2);
     }

@@ -2,9 +2,9 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -17,8 +17,7 @@ final class RoundTripsTest {
     /// The last server is an observer, and the one before it leads.
     private static TestEnsemble connect(int voters, int server) {
         var ensemble = new TestEnsemble(TestConfigs.withObservers(voters, 1), new Random(1));
-        ensemble.startAll();
-        ensemble.await(ensemble::allServe, 30);
+        ensemble.startServing();
         ensemble.run(1000);
         ensemble.connectedClient("a", server);
         ensemble.run(100);
@@ -44,14 +43,13 @@ final class RoundTripsTest {
     @CsvSource({"3, 3, 2", "3, 1, 2", "3, 4, 4", "5, 5, 2", "5, 1, 4", "5, 6, 4"})
     void aSyncTakesOneRoundTripToAQuorumAndOneToTheLeader(int voters, int server, int trips) {
         TestEnsemble ensemble = connect(voters, server);
-        assertThat(tripsOf(new Request.PathOnly(OpCode.SYNC, "/"), ensemble)).isEqualTo(trips);
+        assertThat(tripsOf(Requests.sync("/"), ensemble)).isEqualTo(trips);
     }
 
     @Test
     void aReadTakesNoRoundTrip() {
         TestEnsemble ensemble = connect(3, 4);
-        assertThat(tripsOf(new Request.Watchable(OpCode.EXISTS, "/", false), ensemble))
-                .isZero();
+        assertThat(tripsOf(Requests.exists("/", false), ensemble)).isZero();
     }
 
     /// All servers notice that the leader has crashed. Two rounds of votes, the connection, discovery and

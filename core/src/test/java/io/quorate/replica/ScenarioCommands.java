@@ -1,17 +1,13 @@
 package io.quorate.replica;
 
-import io.quorate.auth.AuthSettings;
-import io.quorate.auth.Schemes;
-import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
-import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.protocol.client.Requests;
 import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -25,7 +21,6 @@ final class ScenarioCommands {
 
     private static final int STEP_MILLIS = 10;
     private static final int LEADER_TIMEOUT_MILLIS = 160;
-    private static final int PERSISTENT = 0;
     private static final int EPHEMERAL = 1;
 
     private final Map<String, TestClient> clients = new TreeMap<>();
@@ -55,7 +50,6 @@ final class ScenarioCommands {
             case "client" -> runClient(arguments.get(0), arguments.get(1), arguments.subList(2, arguments.size()));
             case "status" -> ensemble.servers.values().forEach(transcript::printStatus);
             case "log" -> forEachId(arguments, id -> transcript.printLog(ensemble.server(id)));
-            case "focus" -> transcript.focusOn(new ServerId(Long.parseLong(arguments.getFirst())));
             case "show" -> arguments.forEach(transcript::show);
             case "hide" -> arguments.forEach(transcript::hide);
             default -> throw new IllegalArgumentException("unknown command: " + line);
@@ -69,36 +63,25 @@ final class ScenarioCommands {
     }
 
     private void createEnsemble(List<String> arguments) {
-        EnsembleConfig config = TestConfigs.participants(Integer.parseInt(arguments.getFirst()));
-        boolean reconfigEnabled = false;
-        FailoverSettings failover = FailoverSettings.OFF;
-        GuardSettings guards = GuardSettings.OFF;
-        for (String option : arguments.subList(1, arguments.size())) {
-            switch (option) {
-                case "with-observer" ->
-                    config = TestConfigs.with(config, config.members().size() + 1, Member.Role.OBSERVER);
-                case "with-reconfig" -> reconfigEnabled = true;
-                case "with-healing" -> guards = new GuardSettings(true, 0);
-                case "with-failover" -> failover = new FailoverSettings(5000, LEADER_TIMEOUT_MILLIS);
-                default -> throw new IllegalArgumentException("unknown option: " + option);
-            }
-        }
+        int voters = Integer.parseInt(arguments.getFirst());
+        int observers = arguments.contains("with-observer") ? 1 : 0;
         clients.clear();
-        ensemble = new TestEnsemble(config, new Random(1));
-        ensemble.failover = failover;
-        ensemble.guards = guards;
+        ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), new Random(1));
         ensemble.onEvent = transcript::onEvent;
         ensemble.onEffect = transcript::onEffect;
-        if (reconfigEnabled) {
-            ensemble.membership = new MembershipSettings(true, false, ObserverSettings.DEFAULT);
-            // With skipACL, every client may reconfigure.
-            ensemble.auth = new AuthSettings(true, Schemes.USUAL, Set.of(), false);
+        for (String option : arguments.subList(1, arguments.size())) {
+            switch (option) {
+                case "with-observer" -> {}
+                case "with-reconfig" -> ensemble.enableReconfig();
+                case "with-healing" -> ensemble.guards = new GuardSettings(true, 0);
+                case "with-failover" -> ensemble.failover = new FailoverSettings(5000, LEADER_TIMEOUT_MILLIS);
+                default -> throw new IllegalArgumentException("unknown option: " + option);
+            }
         }
     }
 
     /// A server that is not a member yet starts with a configuration that lists the members and itself.
     private void start(long id) {
-        transcript.onStart(new ServerId(id));
         boolean isMember = ensemble.config.member(new ServerId(id)) != null;
         ensemble.start(id, isMember ? ensemble.config : TestConfigs.with(ensemble.config, id, Member.Role.PARTICIPANT));
     }
@@ -118,11 +101,11 @@ final class ScenarioCommands {
                 client.connect(ensemble.server(Long.parseLong(arguments.getFirst())));
             }
             case "disconnect" -> client.disconnect();
-            case "create" -> client.create(arguments.getFirst(), PERSISTENT);
+            case "create" -> client.create(arguments.getFirst());
             case "create-ephemeral" -> client.create(arguments.getFirst(), EPHEMERAL);
-            case "exists" -> client.send(new Request.Watchable(OpCode.EXISTS, arguments.getFirst(), false));
+            case "exists" -> client.send(Requests.exists(arguments.getFirst(), false));
             case "watch" -> client.watch(arguments.getFirst());
-            case "sync" -> client.send(new Request.PathOnly(OpCode.SYNC, "/"));
+            case "sync" -> client.sync();
             case "add-server" -> client.send(new Request.Reconfig(serverLine(arguments.getFirst()), null, null, -1));
             case "remove-server" -> client.send(new Request.Reconfig(null, arguments.getFirst(), null, -1));
             default -> throw new IllegalArgumentException("unknown action of a client: " + action);
@@ -146,6 +129,6 @@ final class ScenarioCommands {
     }
 
     private void deliverAll() {
-        ensemble.tripsUntil(() -> false, MAX_TRIPS);
+        ensemble.tripsUntil(ensemble.network::isIdle, MAX_TRIPS);
     }
 }

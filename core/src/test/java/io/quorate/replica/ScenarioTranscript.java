@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A message is printed when it is sent, even if it never arrives. A disk write is printed when it is durable. The
 /// output therefore shows whether a server sends a message before or after a write.
-///
-/// With a focus, the output has only one server: each event after `>`, and its effects indented below it.
 final class ScenarioTranscript {
     /// The kinds of lines that a scenario can hide.
     private enum Kind {
@@ -41,19 +39,14 @@ final class ScenarioTranscript {
     }
 
     /// A message if it has receivers; otherwise a change on the server.
-    private record Line(ServerId server, Set<String> receivers, String text, boolean isEvent) {
+    private record Line(ServerId server, Set<String> receivers, String text) {
         Line(Server server, String text) {
-            this(server.id, Set.of(), text, false);
+            this(server.id, Set.of(), text);
         }
 
         String format() {
             String who = receivers.isEmpty() ? server.toString() : server + " -> " + String.join(",", receivers);
             return "%-12s %s".formatted(who, text);
-        }
-
-        String formatInFocus() {
-            String to = receivers.isEmpty() ? "" : "to " + String.join(",", receivers) + ": ";
-            return (isEvent ? "> " : "    ") + to + text;
         }
     }
 
@@ -67,14 +60,6 @@ final class ScenarioTranscript {
     private final Map<RequestId, Request> requests = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
     private String connectingClient = "";
-    private @Nullable ServerId focus;
-
-    /// The current event, if it is printed only when it has an effect.
-    private @Nullable Line routineEvent;
-
-    void focusOn(ServerId server) {
-        focus = server;
-    }
 
     /// Names the client of the next connection.
     void onConnect(String client) {
@@ -91,11 +76,8 @@ final class ScenarioTranscript {
 
     /// Returns the lines since the last call.
     List<String> drain() {
-        List<String> output = lines.stream()
-                .map(focus == null ? Line::format : Line::formatInFocus)
-                .toList();
+        List<String> output = lines.stream().map(Line::format).toList();
         lines.clear();
-        routineEvent = null;
         return output;
     }
 
@@ -103,90 +85,43 @@ final class ScenarioTranscript {
         peers.keySet().removeIf(end -> end.server().equals(server.id));
     }
 
-    void onStart(ServerId server) {
-        routineEvent = server.equals(focus) ? new Line(server, Set.of(), "start", true) : null;
-    }
-
     void onEvent(Server server, Event event) {
-        routineEvent = null;
         switch (event) {
             case Event.FromLearner(LinkId link, PeerMessage.LearnerInfo info) ->
                 peers.put(new LinkEnd(server.id, link), info.server());
             case Event.ClientHandshake handshake -> clients.put(handshake.connection(), connectingClient);
             case Event.ClientRequest(ConnectionId connection, int xid, Request request) ->
                 requests.put(new RequestId(connection, xid), request);
-            case Event.LinkLost(LinkId link) -> printLinkEnd(server, link, "loses its link to ", true);
-            case Event.LogFlushed(Zxid zxid) -> printEvent(Kind.DISKS, server, "disk: flushed " + zxid);
+            case Event.LinkLost(LinkId link) -> printLinkEnd(server, link, "loses its link to ");
+            case Event.LogFlushed(Zxid zxid) -> print(Kind.DISKS, server, "disk: flushed " + zxid);
             case Event.EpochsSaved(long accepted, long current) ->
-                printEvent(Kind.DISKS, server, "disk: acceptedEpoch=" + accepted + " currentEpoch=" + current);
+                print(Kind.DISKS, server, "disk: acceptedEpoch=" + accepted + " currentEpoch=" + current);
             case Event.LogTruncated(var tree, var _) ->
-                printEvent(Kind.DISKS, server, "disk: truncated the log after " + tree.zxid());
-            case Event.SnapshotInstalled(Zxid zxid) ->
-                printEvent(Kind.DISKS, server, "disk: installed snapshot " + zxid);
-            default -> {}
-        }
-        if (server.id.equals(focus)) {
-            printInput(server, event);
-        }
-    }
-
-    /// Without a focus, these events are implied by the commands and by the lines of their senders.
-    private void printInput(Server server, Event event) {
-        switch (event) {
-            case Event.NotificationReceived(ServerId from, var notification) ->
-                printEvent(Kind.NOTIFICATIONS, server, "from " + from + ": " + describe(notification));
-            case Event.FromLeader(LinkId link, var message) -> printPacket(server, link, message);
-            case Event.FromLearner(LinkId link, var message) -> printPacket(server, link, message);
-            case Event.SnapshotReceived(var _, var tree) ->
-                printEvent(Kind.PACKETS, server, "has received the tree at " + tree.zxid());
-            case Event.LeaderConnected(LinkId link) ->
-                printEvent(Kind.STATES, server, "is connected to " + peer(server, link));
-            case Event.HandOverRequested(var to) -> printEvent(Kind.STATES, server, "operator: hand over to " + to);
-            case Event.ClientRequest(var connection, var _, var request)
-            when request.op() != OpCode.PING ->
-                printEvent(
-                        Kind.REPLIES,
-                        server,
-                        "from " + client(connection) + ": " + describe(request.op(), request.path()));
-            case Event.LinkLost _, Event.LogFlushed _, Event.EpochsSaved _ -> {}
-            case Event.LogTruncated _, Event.SnapshotInstalled _ -> {}
-            default ->
-                routineEvent = new Line(server.id, Set.of(), event.getClass().getSimpleName(), true);
-        }
-    }
-
-    private void printPacket(Server server, LinkId link, PeerMessage message) {
-        printEvent(kindOf(message), server, "from " + peer(server, link) + ": " + describe(message));
-    }
-
-    /// Without a focus, only the results of these effects are printed.
-    private void printCommand(Server server, Effect effect) {
-        switch (effect) {
-            case Effect.ConnectToLeader connect -> print(Kind.STATES, server, "connects to " + connect.leader());
-            case Effect.Append(LoggedTxn txn) -> print(Kind.DISKS, server, "appends " + describe(txn));
-            case Effect.SaveEpochs(long accepted, long current) ->
-                print(Kind.DISKS, server, "saves acceptedEpoch=" + accepted + " currentEpoch=" + current);
-            case Effect.SaveRejoin(var reason) -> print(Kind.DISKS, server, "saves rejoin=" + reason);
-            case Effect.TruncateLog(Zxid zxid) -> print(Kind.DISKS, server, "truncates the log after " + zxid);
-            case Effect.InstallSnapshot(var tree) -> print(Kind.DISKS, server, "installs snapshot " + tree.zxid());
+                print(Kind.DISKS, server, "disk: truncated the log after " + tree.zxid());
+            case Event.SnapshotInstalled(Zxid zxid) -> print(Kind.DISKS, server, "disk: installed snapshot " + zxid);
             default -> {}
         }
     }
 
     void onEffect(Server server, Effect effect) {
-        if (server.id.equals(focus)) {
-            printCommand(server, effect);
-        }
         switch (effect) {
             case Effect.SendNotification(ServerId to, ElectionNotification notification) ->
                 printMessage(Kind.NOTIFICATIONS, server, to.toString(), describe(notification));
             case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
                 peers.put(new LinkEnd(server.id, link), leader);
-            case Effect.SendToPeer(LinkId link, PeerMessage message) ->
-                printMessage(kindOf(message), server, peer(server, link), describe(message));
+            case Effect.SendToPeer(LinkId link, PeerMessage message) -> {
+                boolean ping = message instanceof PeerMessage.LeaderPing
+                        || message instanceof PeerMessage.LearnerPing
+                        || message instanceof PeerMessage.Renew
+                        || message instanceof PeerMessage.Renewed
+                        || message instanceof PeerMessage.Expiries
+                        || message instanceof PeerMessage.FormerExpiries
+                        || message instanceof PeerMessage.InSync;
+                printMessage(ping ? Kind.PINGS : Kind.PACKETS, server, peer(server, link), describe(message));
+            }
             case Effect.SendSnapshot(LinkId link, var tree, var _) ->
                 printMessage(Kind.PACKETS, server, peer(server, link), "(the tree at " + tree.zxid() + ")");
-            case Effect.CloseLink(LinkId link) -> printLinkEnd(server, link, "closes its link to ", false);
+            case Effect.CloseLink(LinkId link) -> printLinkEnd(server, link, "closes its link to ");
             case Effect.SendToClient(ConnectionId connection, ServerMessage message) ->
                 printReply(server, connection, message);
             case Effect.CloseConnection(ConnectionId connection, var _, var _) ->
@@ -204,6 +139,7 @@ final class ScenarioTranscript {
                         Kind.STATES,
                         server,
                         "ends its hold: kept=%d closed=%d resentWrites=%d".formatted(kept, closed, resent));
+            case Effect.SaveRejoin(var reason) -> print(Kind.STATES, server, "saves rejoin=" + reason);
             case Effect.SessionExpired _ -> print(Kind.STATES, server, "expires a session");
             default -> {}
         }
@@ -216,12 +152,12 @@ final class ScenarioTranscript {
             text = "is %s, currentEpoch=%d logged=%s applied=%s"
                     .formatted(status.state(), status.epoch(), server.disk.last(), status.zxid());
         }
-        add(new Line(server, text));
+        lines.add(new Line(server, text));
     }
 
     void printLog(Server server) {
         for (LoggedTxn txn : server.disk.history(Zxid.ZERO, server.disk.last())) {
-            add(new Line(server, "log: " + describe(txn)));
+            lines.add(new Line(server, "log: " + describe(txn)));
         }
     }
 
@@ -240,46 +176,17 @@ final class ScenarioTranscript {
         }
     }
 
-    private void printLinkEnd(Server server, LinkId link, String text, boolean isEvent) {
+    private void printLinkEnd(Server server, LinkId link, String text) {
         ServerId peer = peers.remove(new LinkEnd(server.id, link));
-        if (peer != null && !hidden.contains(Kind.STATES)) {
-            add(new Line(server.id, Set.of(), text + peer, isEvent));
+        if (peer != null) {
+            print(Kind.STATES, server, text + peer);
         }
     }
 
     private void print(Kind kind, Server server, String text) {
         if (!hidden.contains(kind)) {
-            add(new Line(server, text));
+            lines.add(new Line(server, text));
         }
-    }
-
-    /// In a focus, even a hidden event is printed if it has a visible effect.
-    private void printEvent(Kind kind, Server server, String text) {
-        Line line = new Line(server.id, Set.of(), text, true);
-        if (!hidden.contains(kind)) {
-            add(line);
-        } else if (server.id.equals(focus)) {
-            routineEvent = line;
-        }
-    }
-
-    private void add(Line line) {
-        if (focus == null || line.server().equals(focus)) {
-            if (routineEvent != null) {
-                lines.add(routineEvent);
-                routineEvent = null;
-            }
-            lines.add(line);
-        }
-    }
-
-    private static Kind kindOf(PeerMessage message) {
-        return switch (message) {
-            case PeerMessage.LeaderPing _, PeerMessage.LearnerPing _, PeerMessage.InSync _ -> Kind.PINGS;
-            case PeerMessage.Renew _, PeerMessage.Renewed _ -> Kind.PINGS;
-            case PeerMessage.Expiries _, PeerMessage.FormerExpiries _ -> Kind.PINGS;
-            default -> Kind.PACKETS;
-        };
     }
 
     /// Consecutive copies of a message to different receivers share one line.
@@ -289,13 +196,12 @@ final class ScenarioTranscript {
         }
         Line last = lines.isEmpty() ? null : lines.getLast();
         if (last != null
-                && routineEvent == null
                 && last.server().equals(server.id)
                 && last.text().equals(text)
                 && !last.receivers().contains(receiver)) {
             last.receivers().add(receiver);
         } else {
-            add(new Line(server.id, new TreeSet<>(Set.of(receiver)), text, false));
+            lines.add(new Line(server.id, new TreeSet<>(Set.of(receiver)), text));
         }
     }
 

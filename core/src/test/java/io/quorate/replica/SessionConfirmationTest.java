@@ -6,6 +6,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,11 @@ class SessionConfirmationTest {
     private static final int EPHEMERAL = 1;
 
     private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
+
+    @BeforeEach
+    void begin() {
+        ensemble.begin();
+    }
 
     private TestClient holder(long server, int timeoutMillis) {
         TestClient holder = ensemble.open(server, timeoutMillis);
@@ -38,7 +44,6 @@ class SessionConfirmationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void aServerThatIsCutOffStopsAnsweringAndClosesBeforeTheExpiry(long server) {
-        ensemble.begin();
         pause(2, 5000);
         TestClient holder = holder(server, 4000);
         ensemble.partition(server, 2, 4 - server);
@@ -54,7 +59,6 @@ class SessionConfirmationTest {
 
     @Test
     void requestsContinueInOrderAfterAShortCut() {
-        ensemble.begin();
         TestClient client = holder(1, 4000);
         ensemble.network.block(1, 3);
         client.create("/before");
@@ -72,7 +76,6 @@ class SessionConfirmationTest {
 
     @Test
     void aFollowerThatCannotSendHoldsItsClientsOnlyBrieflyAfterSyncLimit() {
-        ensemble.begin();
         TestClient client = holder(1, 30_000);
         ensemble.network.block(1, 3);
         ensemble.network.block(1, 2);
@@ -83,7 +86,6 @@ class SessionConfirmationTest {
 
     @Test
     void aSilentHolderGetsNoEventThatWouldOutlastItsSession() {
-        ensemble.begin();
         TestClient holder = holder(1, 6000);
         holder.watchAll();
         ensemble.silent.add(holder);
@@ -102,7 +104,6 @@ class SessionConfirmationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aClientThatPingsRarelyOrOwnsNothingGetsItsEventsAtOnce(boolean pingsRarely) {
-        ensemble.begin();
         TestClient client = pingsRarely ? holder(1, 6000) : ensemble.open(1, 6000);
         client.watchAll();
         ensemble.silent.add(client);
@@ -123,7 +124,6 @@ class SessionConfirmationTest {
 
     @Test
     void aBusyClientCausesFewReports() {
-        ensemble.begin();
         TestClient client = ensemble.open(1, 30_000);
         AtomicInteger reports = new AtomicInteger();
         ensemble.onEffect = (_, effect) -> {
@@ -145,7 +145,6 @@ class SessionConfirmationTest {
 
     @Test
     void aTimeoutRestartsOnlyOnceHoweverOftenTheLeaderChanges() {
-        ensemble.begin();
         holder(1, 10_000).disconnect();
         TestClient alive = ensemble.open(2, 4000);
         int millis = 0;
@@ -163,7 +162,6 @@ class SessionConfirmationTest {
 
     @Test
     void timeWithoutALeaderDoesNotCount() {
-        ensemble.begin();
         holder(1, 10_000).disconnect();
         ensemble.requestHandOver(3, 2);
         ensemble.pass(4000);
@@ -179,7 +177,6 @@ class SessionConfirmationTest {
 
     @Test
     void repeatedPausesCauseOneElectionAndNeitherDisconnectNorProlongASession() {
-        ensemble.begin();
         holder(1, 20_000).disconnect();
         var clients =
                 LongStream.of(1, 2, 3).mapToObj(id -> ensemble.open(id, 4000)).toList();
@@ -197,7 +194,6 @@ class SessionConfirmationTest {
 
     @Test
     void aReplacedLeaderStepsDownWhenItWakes() {
-        ensemble.begin();
 
         pause(3, 900);
         ensemble.settle();

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.leader.Learner;
-import io.quorate.replica.roles.Replica;
-import io.quorate.zab.quorum.Configurations;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -25,67 +21,31 @@ final class SlowTransfersTest {
     private static final LinkId FIRST = new LinkId(1);
     private static final LinkId SECOND = new LinkId(2);
 
-    private TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
-    private final List<Effect> effects = new ArrayList<>();
-    private long nowNanos = 1_000_000_000L;
+    private ScriptedReplica server = started(3, 1);
 
-    private Replica started(long id) {
-        Replica replica = new Replica(
-                ensemble.settings(new ServerId(id)),
-                Configurations.of(ensemble.config),
-                new TestDisk().recover(),
-                ensemble.nowMillis());
-        Effects fresh = new Effects();
-        replica.start(tick(), fresh);
-        effects.addAll(fresh.drain());
-        return replica;
+    private static ScriptedReplica started(int size, long id) {
+        return new ScriptedReplica(new TestEnsemble(size, new Random(1)), id);
     }
 
-    private Event.Tick tick() {
-        return new Event.Tick(nowNanos, nowNanos / 1_000_000);
-    }
-
-    private void step(Replica replica, Event event) {
-        Effects fresh = new Effects();
-        replica.step(event, fresh);
-        List<Effect> drained = fresh.drain();
-        effects.addAll(drained);
-        for (Effect effect : drained) {
-            if (effect instanceof Effect.SaveEpochs(long accepted, long current)) {
-                step(replica, new Event.EpochsSaved(accepted, current));
-            }
-        }
+    private static Vote voteFor(long id) {
+        return new Vote(new ServerId(id), Zxid.ZERO, 1, 0);
     }
 
     /// Advances time by `ticks`, and delivers `events` four times per tick.
-    private void pass(Replica replica, int ticks, Event... events) {
+    private void pass(int ticks, Event... events) {
         for (int i = 0; i < 4 * ticks; i++) {
-            nowNanos += TestEnsemble.TICK_MILLIS * 1_000_000L / 4;
-            step(replica, tick());
+            server.nowNanos += TestEnsemble.TICK_MILLIS * 1_000_000L / 4;
+            server.step(server.tick());
             for (Event event : events) {
-                step(replica, event);
-            }
-        }
-    }
-
-    private void deliverVotes(Replica replica, long own, ServerState state) {
-        int highest = ensemble.config.members().size();
-        Vote vote = new Vote(new ServerId(highest), Zxid.ZERO, 1, 0);
-        for (long from = 1; from <= highest; from++) {
-            if (from != own) {
-                ServerState senderState = from == highest ? ServerState.LEADING : state;
-                step(
-                        replica,
-                        new Event.NotificationReceived(
-                                new ServerId(from), new ElectionNotification(senderState, vote, 1, "")));
+                server.step(event);
             }
         }
     }
 
     private <T extends PeerMessage> List<T> sent(LinkId link, Class<T> kind) {
-        return effects.stream()
-                .filter(effect -> effect instanceof Effect.SendToPeer(LinkId to, var _) && to.equals(link))
-                .map(effect -> ((Effect.SendToPeer) effect).message())
+        return server.effects(Effect.SendToPeer.class)
+                .filter(send -> send.link().equals(link))
+                .map(Effect.SendToPeer::message)
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .toList();
@@ -93,104 +53,91 @@ final class SlowTransfersTest {
 
     // ---- as a learner
 
-    private Replica beingSentSnapshot() {
-        Replica learner = started(1);
-        deliverVotes(learner, 1, ServerState.FOLLOWING);
-        LinkId link = leaderLink();
-        step(learner, new Event.LeaderConnected(link));
-        step(learner, new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, Learner.PROTOCOL_VERSION)));
-        step(learner, new Event.FromLeader(link, new PeerMessage.Snap(START)));
-        return learner;
-    }
-
-    private LinkId leaderLink() {
-        return effects.stream()
-                .filter(Effect.ConnectToLeader.class::isInstance)
-                .map(effect -> ((Effect.ConnectToLeader) effect).link())
-                .findFirst()
-                .orElseThrow();
+    private LinkId beginSnapshot() {
+        server.receiveVotes(voteFor(3), ServerState.FOLLOWING, 1);
+        LinkId link = server.connectToLeader();
+        server.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, Learner.PROTOCOL_VERSION)));
+        server.step(new Event.FromLeader(link, new PeerMessage.Snap(START)));
+        return link;
     }
 
     @Test
     void learnerWaitsForASnapshotWhileItMakesProgress() {
-        Replica learner = beingSentSnapshot();
-        pass(learner, 50, new Event.TransferProgress(leaderLink()));
-        assertThat(learner.status().state()).isEqualTo(ServerState.FOLLOWING);
+        LinkId link = beginSnapshot();
+        pass(50, new Event.TransferProgress(link));
+        assertThat(server.status().state()).isEqualTo(ServerState.FOLLOWING);
 
-        pass(learner, 11);
-        assertThat(learner.status().state()).isEqualTo(ServerState.LOOKING);
+        pass(11);
+        assertThat(server.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
     @Test
     void progressOnAnotherLinkDoesNotResetTheTimeout() {
-        Replica learner = beingSentSnapshot();
-        pass(learner, 11, new Event.TransferProgress(FIRST));
-        assertThat(learner.status().state()).isEqualTo(ServerState.LOOKING);
+        beginSnapshot();
+        pass(11, new Event.TransferProgress(FIRST));
+        assertThat(server.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
     // ---- as the leader
 
-    private Replica elected() {
-        int highest = ensemble.config.members().size();
-        Replica leader = started(highest);
-        deliverVotes(leader, highest, ServerState.LOOKING);
-        pass(leader, 3);
-        assertThat(leader.status().state()).isEqualTo(ServerState.LEADING);
-        return leader;
+    private void elect(int size) {
+        server = started(size, size);
+        server.receiveVotes(voteFor(size), ServerState.LOOKING, 1);
+        pass(3);
+        assertThat(server.status().state()).isEqualTo(ServerState.LEADING);
     }
 
-    private void synchronize(Replica leader, LinkId link, long server) {
-        sendLearnerInfo(leader, link, server);
-        sendAckEpoch(leader, link);
+    private void synchronize(LinkId link, long id) {
+        sendLearnerInfo(link, id);
+        sendAckEpoch(link);
         assertThat(sent(link, PeerMessage.NewLeader.class)).hasSize(1);
     }
 
-    private void sendLearnerInfo(Replica leader, LinkId link, long server) {
-        step(leader, new Event.LearnerConnected(link));
+    private void sendLearnerInfo(LinkId link, long id) {
+        server.step(new Event.LearnerConnected(link));
         PeerMessage.FromLearner info =
-                new PeerMessage.LearnerInfo(false, 0, new ServerId(server), Learner.PROTOCOL_VERSION, 0);
-        step(leader, new Event.FromLearner(link, info));
+                new PeerMessage.LearnerInfo(false, 0, new ServerId(id), Learner.PROTOCOL_VERSION, 0);
+        server.step(new Event.FromLearner(link, info));
     }
 
-    private void sendAckEpoch(Replica leader, LinkId link) {
-        step(leader, new Event.FromLearner(link, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
+    private void sendAckEpoch(LinkId link) {
+        server.step(new Event.FromLearner(link, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
     }
 
     @Test
     void newLeaderWaitsWhileASynchronizationMakesProgress() {
-        Replica leader = elected();
-        synchronize(leader, FIRST, 1);
-        pass(leader, 50, new Event.TransferProgress(FIRST));
-        assertThat(leader.status().state()).isEqualTo(ServerState.LEADING);
+        elect(3);
+        synchronize(FIRST, 1);
+        pass(50, new Event.TransferProgress(FIRST));
+        assertThat(server.status().state()).isEqualTo(ServerState.LEADING);
 
-        step(leader, new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
+        server.step(new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
         assertThat(sent(FIRST, PeerMessage.UpToDate.class)).hasSize(1);
     }
 
     @Test
     void newLeaderTimesOutIfASynchronizationStalls() {
-        Replica leader = elected();
-        synchronize(leader, FIRST, 1);
-        pass(leader, 20, new Event.TransferProgress(FIRST));
-        pass(leader, 11);
-        assertThat(leader.status().state()).isEqualTo(ServerState.LOOKING);
+        elect(3);
+        synchronize(FIRST, 1);
+        pass(20, new Event.TransferProgress(FIRST));
+        pass(11);
+        assertThat(server.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
     /// Without pings the learner would time out, because the leader has nothing else to send.
     @Test
     void synchronizingLearnerIsPinged() {
-        Replica leader = elected();
-        synchronize(leader, FIRST, 1);
-        pass(leader, 9);
+        elect(3);
+        synchronize(FIRST, 1);
+        pass(9);
         assertThat(sent(FIRST, PeerMessage.LeaderPing.class)).hasSizeBetween(15, 20);
     }
 
-    private Replica leading() {
-        Replica leader = elected();
-        synchronize(leader, FIRST, 1);
-        step(leader, new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
-        assertThat(leader.status().serving()).isTrue();
-        return leader;
+    private void lead() {
+        elect(3);
+        synchronize(FIRST, 1);
+        server.step(new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
+        assertThat(server.status().serving()).isTrue();
     }
 
     private static Event pingReply(LinkId link) {
@@ -199,42 +146,41 @@ final class SlowTransfersTest {
 
     @Test
     void slowLearnerIsKeptAndStalledLearnerIsDropped() {
-        Replica leader = leading();
-        synchronize(leader, SECOND, 2);
-        pass(leader, 50, pingReply(FIRST), new Event.TransferProgress(SECOND));
-        assertThat(effects).doesNotContain(new Effect.CloseLink(SECOND));
+        lead();
+        synchronize(SECOND, 2);
+        pass(50, pingReply(FIRST), new Event.TransferProgress(SECOND));
+        assertThat(server.effects).doesNotContain(new Effect.CloseLink(SECOND));
 
-        pass(leader, 17, pingReply(FIRST));
-        assertThat(effects).contains(new Effect.CloseLink(SECOND));
-        assertThat(leader.status().serving()).isTrue();
+        pass(17, pingReply(FIRST));
+        assertThat(server.effects).contains(new Effect.CloseLink(SECOND));
+        assertThat(server.status().serving()).isTrue();
     }
 
     @Test
     void followerDoesNotTimeOutWhileItReceivesALargeTxn() {
-        Replica leader = leading();
-        pass(leader, 20, new Event.TransferProgress(FIRST));
-        assertThat(leader.status().serving()).isTrue();
+        lead();
+        pass(20, new Event.TransferProgress(FIRST));
+        assertThat(server.status().serving()).isTrue();
 
-        pass(leader, 7);
-        assertThat(leader.status().serving()).isFalse();
+        pass(7);
+        assertThat(server.status().serving()).isFalse();
     }
 
     /// The first follower acknowledged NEWLEADER long before the second, and may follow another leader by now.
     @Test
     void newLeaderServesOnlyAfterRecentContactWithAQuorum() {
-        ensemble = new TestEnsemble(5, new Random(1));
-        Replica leader = elected();
-        sendLearnerInfo(leader, FIRST, 1);
-        sendLearnerInfo(leader, SECOND, 2);
-        sendAckEpoch(leader, FIRST);
-        sendAckEpoch(leader, SECOND);
-        step(leader, new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
-        pass(leader, 20, new Event.TransferProgress(SECOND));
-        step(leader, new Event.FromLearner(SECOND, new PeerMessage.Ack(START)));
+        elect(5);
+        sendLearnerInfo(FIRST, 1);
+        sendLearnerInfo(SECOND, 2);
+        sendAckEpoch(FIRST);
+        sendAckEpoch(SECOND);
+        server.step(new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
+        pass(20, new Event.TransferProgress(SECOND));
+        server.step(new Event.FromLearner(SECOND, new PeerMessage.Ack(START)));
         assertThat(sent(FIRST, PeerMessage.UpToDate.class)).hasSize(1);
-        assertThat(leader.status().serving()).isFalse();
+        assertThat(server.status().serving()).isFalse();
 
-        step(leader, pingReply(FIRST));
-        assertThat(leader.status().serving()).isTrue();
+        server.step(pingReply(FIRST));
+        assertThat(server.status().serving()).isTrue();
     }
 }

@@ -2,10 +2,9 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Random;
@@ -33,8 +32,8 @@ final class SmallObserverTest {
     /// Each znode takes a tenth of the observer's limit.
     private void create(TestClient client, int from, int to) {
         for (int i = from; i < to; i++) {
-            var create = new Request.Create(OpCode.CREATE, "/n" + i, new byte[9900], List.copyOf(Acl.OPEN), 0, 0);
-            assertThat(ensemble.call(client, create).error()).isEqualTo(ErrorCode.OK);
+            var create = Requests.create("/n" + i, new byte[9900], 0);
+            assertThat(ensemble.errorOf(client, create)).isEqualTo(ErrorCode.OK);
         }
         ensemble.run(100);
     }

@@ -3,11 +3,11 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -57,7 +57,7 @@ final class StalledDiskTest {
         lockstep.begin();
         lockstep.stuckDisks.add(server);
         TestClient prober = lockstep.open(server);
-        Request probe = new Request.PathOnly(OpCode.SYNC, ZnodePath.DISK_PROBE);
+        Request probe = Requests.sync(ZnodePath.DISK_PROBE);
 
         assertThat(lockstep.call(prober, probe).error()).isEqualTo(ErrorCode.NO_NODE);
         lockstep.pass(3000);

@@ -1,12 +1,12 @@
 package io.quorate.replica;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.ArrayList;
@@ -183,8 +183,7 @@ final class TestClient {
     }
 
     void create(String path, int flags) {
-        inFlight.put(
-                send(new Request.Create(OpCode.CREATE, path, new byte[] {1}, List.copyOf(Acl.OPEN), flags, 0)), path);
+        inFlight.put(send(Requests.create(path, new byte[] {1}, flags)), path);
     }
 
     void create(String path) {
@@ -196,11 +195,11 @@ final class TestClient {
     }
 
     int exists(String path) {
-        return send(new Request.Watchable(OpCode.EXISTS, path, false));
+        return send(Requests.exists(path, false));
     }
 
     void watch(String path) {
-        send(new Request.Watchable(OpCode.EXISTS, path, true));
+        send(Requests.exists(path, true));
     }
 
     /// Sets a persistent, recursive watch.
@@ -209,7 +208,7 @@ final class TestClient {
     }
 
     int sync() {
-        return send(new Request.PathOnly(OpCode.SYNC, "/"));
+        return send(Requests.sync("/"));
     }
 
     /// The data version in the reply to an exists or a setData.

@@ -190,9 +190,7 @@ final class TestDisk {
         return switch (queued.removeFirst()) {
             case Effect.Append(LoggedTxn first) -> {
                 log.add(first);
-                while (log.size() < Integer.MAX_VALUE
-                        && --batch > 0
-                        && queued.peek() instanceof Effect.Append(LoggedTxn txn)) {
+                while (--batch > 0 && queued.peek() instanceof Effect.Append(LoggedTxn txn)) {
                     queued.removeFirst();
                     log.add(txn);
                 }
@@ -224,16 +222,8 @@ final class TestDisk {
                 yield null;
             }
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
-            case Effect.InstallSnapshot(Tree tree) -> {
-                base = tree;
-                log.clear();
-                yield new Event.SnapshotInstalled(tree.zxid());
-            }
-            case Effect.ReplaceState(Tree tree) -> {
-                base = tree;
-                log.clear();
-                yield new Event.SnapshotInstalled(tree.zxid());
-            }
+            case Effect.InstallSnapshot(Tree tree) -> install(tree);
+            case Effect.ReplaceState(Tree tree) -> install(tree);
             case Effect.TakeSnapshot(Tree tree) -> {
                 base = tree;
                 log.removeIf(txn -> txn.zxid().isAtMost(tree.zxid()));
@@ -250,5 +240,11 @@ final class TestDisk {
         }
         log.removeIf(txn -> txn.zxid().isAfter(zxid));
         return new Event.LogTruncated(tree(), List.copyOf(log));
+    }
+
+    private Event install(Tree tree) {
+        base = tree;
+        log.clear();
+        return new Event.SnapshotInstalled(tree.zxid());
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ErrorCode;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
@@ -69,6 +70,14 @@ class TestEnsemble extends TestSettings {
             replica.step(event, effects);
             execute(this, effects.drain());
             onStep.accept(this);
+        }
+
+        /// Executes the oldest storage command, or up to `batch` appends.
+        void completeWrite(int batch) {
+            Event event = disk.executeNext(batch);
+            if (event != null) {
+                post(event);
+            }
         }
 
         /// Stops the process, as SIGSTOP does. Its connections stay open.
@@ -166,12 +175,45 @@ class TestEnsemble extends TestSettings {
         return client.replyTo(xid).orElseThrow();
     }
 
+    ErrorCode errorOf(TestClient client, Request request) {
+        return call(client, request).error();
+    }
+
+    /// Creates a znode and runs until that is acknowledged.
+    void create(TestClient client, String path, int flags) {
+        client.create(path, flags);
+        await(() -> client.acknowledged.contains(path), 5);
+    }
+
+    /// Creates znodes with new names, and runs until all are acknowledged.
+    void createMany(TestClient client, int count) {
+        int total = client.acknowledged.size() + count;
+        client.createMany(count);
+        await(() -> client.acknowledged.size() == total, 5);
+    }
+
     Status status(long id) {
         return server(id).running().status();
     }
 
     Tree tree(long id) {
         return server(id).running().tree();
+    }
+
+    Tree treeOnDisk(long id) {
+        return server(id).disk.recover().tree();
+    }
+
+    /// Whether all servers have applied and logged the same txns.
+    boolean haveSameState() {
+        Set<Long> ids = servers.keySet();
+        return agree(
+                        ids,
+                        id -> List.of(
+                                tree(id).zxid(),
+                                tree(id).digest(),
+                                server(id).disk.last()))
+                && agree(ids, id -> treeOnDisk(id).digest());
     }
 
     static <T> boolean agree(Collection<T> servers, Function<T, ?> property) {
@@ -204,8 +246,10 @@ class TestEnsemble extends TestSettings {
 
     // ---- crashes, restarts, partitions
 
-    void start(long id) {
-        start(id, config);
+    void start(long... ids) {
+        for (long id : ids) {
+            start(id, config);
+        }
     }
 
     /// @param config the configuration in the server's files; used unless the server has saved another one
@@ -237,15 +281,17 @@ class TestEnsemble extends TestSettings {
         servers.keySet().stream().filter(id -> server(id).replica == null).forEach(this::start);
     }
 
-    void crash(long id) {
-        Server server = server(id);
-        server.replica = null;
-        server.backlog = null;
-        server.acceptsLearners = false;
-        server.acceptsObservers = false;
-        server.disk.crash();
-        clients.forEach(client -> client.onServerCrash(server));
-        network.breakLinksOf(id);
+    void crash(long... ids) {
+        for (long id : ids) {
+            Server server = server(id);
+            server.replica = null;
+            server.backlog = null;
+            server.acceptsLearners = false;
+            server.acceptsObservers = false;
+            server.disk.crash();
+            clients.forEach(client -> client.onServerCrash(server));
+            network.breakLinksOf(id);
+        }
     }
 
     /// Partitions the server from all others until {@link #heal}.
@@ -317,12 +363,7 @@ class TestEnsemble extends TestSettings {
         List<Runnable> possible = network.nextDeliveries();
         for (Server server : servers.values()) {
             if (!server.disk.isIdle() && !stuckDisks.contains(server.id.value()) && random.nextInt(diskSlowness) == 0) {
-                possible.add(() -> {
-                    Event event = server.disk.executeNext(1 + random.nextInt(5));
-                    if (event != null) {
-                        server.post(event);
-                    }
-                });
+                possible.add(() -> server.completeWrite(1 + random.nextInt(5)));
             }
         }
         if (possible.isEmpty() || random.nextInt(20) == 0) {
@@ -349,10 +390,7 @@ class TestEnsemble extends TestSettings {
     void finishDisks() {
         for (Server server : servers.values()) {
             while (!server.disk.isIdle() && !stuckDisks.contains(server.id.value())) {
-                Event event = server.disk.executeNext(1);
-                if (event != null) {
-                    server.post(event);
-                }
+                server.completeWrite(1);
             }
         }
     }

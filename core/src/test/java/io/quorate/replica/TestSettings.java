@@ -1,10 +1,12 @@
 package io.quorate.replica;
 
 import io.quorate.auth.AuthSettings;
+import io.quorate.auth.Schemes;
 import io.quorate.model.ServerId;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteSettings;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The settings of a {@link TestEnsemble}. A change affects the servers that start afterwards.
@@ -54,5 +56,11 @@ abstract class TestSettings {
                 failovers.getOrDefault(self.value(), failover),
                 guards,
                 seed);
+    }
+
+    /// With skipACL, every client may reconfigure.
+    void enableReconfig() {
+        membership = new MembershipSettings(true, false, ObserverSettings.DEFAULT);
+        auth = new AuthSettings(true, Schemes.USUAL, Set.of(), false);
     }
 }

@@ -2,9 +2,8 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
-import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
@@ -16,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// All work that an event enables is done in the same step, because the next event of an idle server may be a
 /// second away.
 class WholeStepsTest {
-    private static final Request SYNC = new Request.PathOnly(OpCode.SYNC, "/");
-    private static final Request READ = new Request.Watchable(OpCode.EXISTS, "/", false);
+    private static final Request SYNC = Requests.sync("/");
+    private static final Request READ = Requests.exists("/", false);
 
     private static ServiceSettings linearizable(NewSessions sessions) {
         return new ServiceSettings(true, true, 0, sessions, false);
@@ -27,8 +26,7 @@ class WholeStepsTest {
     void standaloneServerAnswersSyncsAndLinearizableReadsInTheSameStep() {
         TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
         ensemble.service = linearizable(NewSessions.GLOBAL);
-        ensemble.startAll();
-        ensemble.await(ensemble::allServe, 5);
+        ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
         for (Request request : List.of(SYNC, READ)) {
             int xid = client.send(request);
@@ -92,14 +90,7 @@ class WholeStepsTest {
         return switch (random.nextInt(4)) {
             case 0 -> SYNC;
             case 1 -> READ;
-            default ->
-                new Request.Create(
-                        OpCode.CREATE,
-                        "/" + random.nextInt(1000),
-                        new byte[0],
-                        List.copyOf(Acl.OPEN),
-                        random.nextInt(2),
-                        0);
+            default -> Requests.create("/" + random.nextInt(1000), new byte[0], random.nextInt(2));
         };
     }
 }

@@ -1,16 +1,16 @@
 package io.quorate.replica;
 
-import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
 
 /// The operations that have an allocation budget. Values have 100 bytes unless the name says otherwise.
 enum Workload {
-    READ(Step.counted(slot -> new Request.Watchable(OpCode.GET_DATA, existing(slot), false))),
-    EXISTS(Step.counted(slot -> new Request.Watchable(OpCode.EXISTS, existing(slot), false))),
+    READ(Step.counted(slot -> Requests.getData(existing(slot), false))),
+    EXISTS(Step.counted(slot -> Requests.exists(existing(slot), false))),
 
     /// Lists ten children.
     CHILDREN(Step.counted(_ -> new Request.Watchable(OpCode.GET_CHILDREN, "/list", false))),
@@ -20,14 +20,11 @@ enum Workload {
     DELETE(Step.uncounted(slot -> create(added(slot))), Step.counted(Workload::delete)),
 
     /// A check, a write, a create and a delete in one txn.
-    MULTI(Step.counted(slot -> new Request.Multi(
-            OpCode.MULTI,
-            List.of(new Request.Check(existing(slot), -1), write(slot), create(added(slot)), delete(slot))))),
+    MULTI(Step.counted(slot ->
+            Requests.multi(new Request.Check(existing(slot), -1), write(slot), create(added(slot)), delete(slot)))),
 
     /// A read that sets a watch, and the write that triggers it.
-    WRITE_WATCHED(
-            Step.counted(slot -> new Request.Watchable(OpCode.GET_DATA, existing(slot), true)),
-            new Step(Workload::write, true, 1)),
+    WRITE_WATCHED(Step.counted(slot -> Requests.getData(existing(slot), true)), new Step(Workload::write, true, 1)),
 
     WRITE_10K(Step.counted(slot -> new Request.SetData(existing(slot), new byte[10_240], -1)));
 
@@ -77,7 +74,7 @@ enum Workload {
     }
 
     private static Request create(String path) {
-        return new Request.Create(OpCode.CREATE, path, new byte[100], List.copyOf(Acl.OPEN), 0, 0);
+        return Requests.create(path, new byte[100], 0);
     }
 
     private static Request delete(int slot) {

@@ -7,8 +7,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
-import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.Bytes;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.ArrayList;
@@ -82,9 +81,7 @@ class ChildrenTest {
     }
 
     private static byte[] encoded(List<String> names) {
-        JuteWriter out = new JuteWriter();
-        ClientCodec.writeMessage(new ServerMessage.Reply(1, Zxid.ZERO, ErrorCode.OK, new Response.Names(names)), out);
-        return out.toByteArray();
+        return Bytes.frame(new ServerMessage.Reply(1, Zxid.ZERO, ErrorCode.OK, new Response.Names(names)));
     }
 
     @ParameterizedTest

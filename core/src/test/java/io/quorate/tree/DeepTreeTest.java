@@ -3,11 +3,6 @@ package io.quorate.tree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.Acl;
-import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
-import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnHeader;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +14,7 @@ final class DeepTreeTest {
     private Tree tree = Tree.initial();
 
     private void create(String path, String data) {
-        TxnHeader header = new TxnHeader(new SessionId(1), 0, tree.zxid().next(), 0);
-        tree = tree.apply(header, new Txn.Create(OpCode.CREATE, path, data.getBytes(UTF_8), Acl.OPEN, false, 1, 0))
-                .tree();
+        tree = Trees.with(tree, path, data.getBytes(UTF_8));
     }
 
     private long countedAfterARestart() {
@@ -32,9 +25,7 @@ final class DeepTreeTest {
         create("/zookeeper/quota/a", "");
         create(Quota.limitsPath("/a"), "count=5");
         create(Quota.usagePath("/a"), "");
-        TreeBuilder builder = new TreeBuilder();
-        tree.znodes().forEachRemaining(builder::znode);
-        Quota quota = builder.build(tree.zxid()).quotaOf(path.toString());
+        Quota quota = Trees.restarted(tree).quotaOf(path.toString());
         return quota == null ? 0 : quota.usage().count();
     }
 

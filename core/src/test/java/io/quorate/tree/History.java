@@ -8,12 +8,10 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -199,12 +197,9 @@ final class History {
 
     /// Returns all paths in client format, with `/` for the root.
     static List<String> paths(Tree tree) {
-        List<String> paths = new ArrayList<>();
-        for (Iterator<ZnodeImage> znodes = tree.znodes(); znodes.hasNext(); ) {
-            String path = znodes.next().path();
-            paths.add(path.isEmpty() ? "/" : path);
-        }
-        return paths;
+        return Trees.images(tree).stream()
+                .map(znode -> znode.path().isEmpty() ? "/" : znode.path())
+                .toList();
     }
 
     static void assertSameTree(Tree tree, Tree expected) {

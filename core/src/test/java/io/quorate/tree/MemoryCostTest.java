@@ -1,17 +1,15 @@
 package io.quorate.tree;
 
+import static io.quorate.tree.Trees.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
 import io.quorate.model.SubtreeGrowth;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnHeader;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,8 +19,7 @@ final class MemoryCostTest {
 
     private long growthBy(Txn txn) {
         long before = tree.memoryBytes();
-        tree = tree.apply(new TxnHeader(new SessionId(1), 0, tree.zxid().next(), 0), txn)
-                .tree();
+        tree = Trees.after(tree, txn);
         return tree.memoryBytes() - before;
     }
 
@@ -39,19 +36,11 @@ final class MemoryCostTest {
         History history = History.of(1, 400);
         for (int txns = 0; txns <= history.length(); txns += 10) {
             Tree saved = history.after(txns);
-            List<ZnodeImage> znodes = new ArrayList<>();
-            saved.znodes().forEachRemaining(znodes::add);
+            List<ZnodeImage> znodes = Trees.images(saved);
             assertSameSize(load(saved, znodes), saved);
             znodes.sort(Comparator.comparingInt(znode -> znode.path().length()));
             assertSameSize(load(saved, znodes), saved);
         }
-    }
-
-    private static Tree load(Tree saved, List<ZnodeImage> znodes) {
-        TreeBuilder builder = new TreeBuilder();
-        saved.sessions().forEach(session -> builder.session(session.getKey(), session.getValue()));
-        znodes.forEach(builder::znode);
-        return builder.build(saved.zxid());
     }
 
     private static void assertSameSize(Tree loaded, Tree saved) {

@@ -1,5 +1,6 @@
 package io.quorate.tree;
 
+import static io.quorate.tree.Trees.restarted;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +32,7 @@ class QuotaOracleTest {
     private Tree ours = Tree.initial();
 
     private void apply(Txn txn) {
-        TxnHeader header = header();
+        TxnHeader header = new TxnHeader(SESSION, 0, ours.zxid().next(), 1000);
         apache.apply(new History.Step(header, txn));
         ours = ours.apply(header, txn).tree();
     }
@@ -119,12 +120,6 @@ class QuotaOracleTest {
         }
     }
 
-    private static Tree restarted(Tree tree) {
-        TreeBuilder builder = new TreeBuilder();
-        tree.znodes().forEachRemaining(builder::znode);
-        return builder.build(tree.zxid());
-    }
-
     @Test
     void quotaTextMatchesZooKeeper() {
         List<String> texts = new ArrayList<>(List.of("", "count=1", "bytes=,count=2", "x=1,,;y=2", "count==", "a=1=2"));
@@ -157,16 +152,10 @@ class QuotaOracleTest {
     @Test
     void theRootHasNoQuota() {
         for (String name : List.of("zookeeper_limits", "zookeeper_stats")) {
-            String path = "/zookeeper/quota/" + name;
-            ours = ours.apply(header(), new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, false, 9, 0))
-                    .tree();
+            ours = Trees.with(ours, "/zookeeper/quota/" + name, new byte[0]);
         }
         assertThat(ours.quotaOf("/a")).isNull();
         assertThat(ours.quotaOf("/")).isNull();
         assertThat(restarted(ours).quotas().isEmpty()).isTrue();
-    }
-
-    private TxnHeader header() {
-        return new TxnHeader(SESSION, 0, ours.zxid().next(), 1000);
     }
 }

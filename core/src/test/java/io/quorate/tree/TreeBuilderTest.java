@@ -1,5 +1,7 @@
 package io.quorate.tree;
 
+import static io.quorate.tree.Trees.images;
+import static io.quorate.tree.Trees.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +18,6 @@ import io.quorate.protocol.txn.DigestAt;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,18 +35,6 @@ class TreeBuilderTest {
 
     private static ZnodeImage image(String path) {
         return new ZnodeImage(path, new byte[] {1}, Acl.OPEN, StoredStat.ZERO);
-    }
-
-    private static List<ZnodeImage> images(Tree tree) {
-        List<ZnodeImage> images = new ArrayList<>();
-        tree.znodes().forEachRemaining(images::add);
-        return images;
-    }
-
-    private Tree load(Tree source, List<ZnodeImage> images) {
-        source.sessions().forEach(session -> builder.session(session.getKey(), session.getValue()));
-        images.forEach(builder::znode);
-        return builder.build(source.zxid());
     }
 
     @ParameterizedTest

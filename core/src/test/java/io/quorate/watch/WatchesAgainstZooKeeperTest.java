@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs random operations on ZooKeeper's tree and on our watches. Each watcher must get the same events in the
 /// same order. The order among watchers is not compared, since ZooKeeper's depends on hash codes.
 class WatchesAgainstZooKeeperTest {
-    private static final String[] PATHS = {"/a", "/a/b", "/a/b/c", "/a/d", "/e", "/e/f"};
-    private static final int WATCHERS = 4;
+    private static final String[] PATHS = {"/", "/a", "/a/b", "/a/b/c", "/a/d", "/e", "/e/f"};
+    private static final int WATCHERS = 12;
 
     private final DataTree stock = new DataTree();
     private final Watches watches = new Watches(1);
@@ -62,15 +62,18 @@ class WatchesAgainstZooKeeperTest {
         for (int i = 0; i < WATCHERS; i++) {
             watchers[i] = new StockWatcher(i);
         }
-        for (int step = 0; step < 5000; step++) {
+        for (int step = 0; step < 20_000; step++) {
             String path = PATHS[random.nextInt(PATHS.length)];
             int watcher = random.nextInt(WATCHERS);
-            switch (random.nextInt(8)) {
-                case 0, 1, 2 -> watch(path, watcher, random.nextInt(5));
-                case 3 -> remove(path, watcher, 1 + random.nextInt(5));
-                case 4 -> setData(path);
-                case 5 -> delete(path);
-                default -> create(path);
+            events.clear();
+            expectedEvents.clear();
+            switch (random.nextInt(14)) {
+                case 0 -> remove(path, watcher, 1 + random.nextInt(5));
+                case 1 -> setData(path);
+                case 2 -> delete(path);
+                case 3 -> disconnect(watcher);
+                case 4, 5 -> create(path);
+                default -> watch(path, watcher, random.nextInt(5));
             }
             assertThat(events).as("seed %d step %d", seed, step).isEqualTo(expectedEvents);
             assertThat(watches.count()).as("seed %d step %d", seed, step).isEqualTo(stock.getWatchCount());
@@ -105,18 +108,22 @@ class WatchesAgainstZooKeeperTest {
     }
 
     private void remove(String path, int watcher, int selector) {
+        assertThat(watches.has(watcher, path, selector))
+                .isEqualTo(stock.containsWatcher(path, WatcherType.fromInt(selector), watchers[watcher]));
         boolean removed = stock.removeWatch(path, WatcherType.fromInt(selector), watchers[watcher]);
 
         assertThat(watches.remove(watcher, path, selector)).isEqualTo(removed);
     }
 
-    private void create(String path) {
-        try {
+    private void disconnect(int watcher) {
+        stock.removeCnxn(watchers[watcher]);
+        watches.removeWatcher(watcher);
+    }
+
+    private void create(String path) throws KeeperException {
+        if (stock.getNode(path) == null && stock.getNode(ZnodePath.parent(path)) != null) {
             stock.createNode(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, -1, zxid++, 0, null);
             watches.fireCreated(path, delivery);
-        } catch (KeeperException e) {
-            assertThat(stock.getNode(path) != null || stock.getNode(ZnodePath.parent(path)) == null)
-                    .isTrue();
         }
     }
 

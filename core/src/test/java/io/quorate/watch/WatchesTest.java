@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Notifications are written as `watcher:type path`, with the wire type: 1 created, 2 deleted, 3 data changed,
 /// 4 children changed.
 class WatchesTest {
-    private static final List<Kind> KINDS = List.of(Kind.values());
     private static final long FIRST = 1;
     private static final long SECOND = 2;
 
@@ -274,58 +273,5 @@ class WatchesTest {
                 actual.computeIfAbsent(path, _ -> new TreeSet<>()).add(watcher));
         assertThat(actual).isEqualTo(expected);
         assertThat(watches.pathCount()).isEqualTo(expected.size());
-    }
-
-    /// Compares with the reference implementation on random operations.
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
-    void matchesTheReferenceImplementation(long seed) {
-        Random random = new Random(seed);
-        ReferenceWatches plain = new ReferenceWatches();
-        String[] paths = {"/", "/a", "/a/b", "/a/b/c", "/a/d", "/e"};
-        for (int step = 0; step < 20_000; step++) {
-            long watcher = random.nextInt(12);
-            String path = paths[random.nextInt(paths.length)];
-            List<String> expected = List.of();
-            List<String> actual = List.of();
-            switch (random.nextInt(10)) {
-                case 0, 1, 2, 3, 4 -> {
-                    Kind kind = KINDS.get(random.nextInt(4));
-                    watches.add(watcher, path, kind);
-                    plain.add(watcher, path, kind);
-                }
-                case 5 -> {
-                    int selector = 1 + random.nextInt(5);
-                    expected = List.of(
-                            plain.has(watcher, path, selector) + "", plain.remove(watcher, path, selector) + "");
-                    actual = List.of(
-                            watches.has(watcher, path, selector) + "", watches.remove(watcher, path, selector) + "");
-                }
-                case 6 -> {
-                    if (random.nextInt(5) == 0) {
-                        watches.removeWatcher(watcher);
-                        plain.drop(watcher);
-                    }
-                }
-                case 7 -> {
-                    if (path.length() > 1) {
-                        expected = plain.created(path);
-                        actual = created(path);
-                    }
-                }
-                case 8 -> {
-                    if (path.length() > 1) {
-                        expected = plain.deleted(path);
-                        actual = deleted(path);
-                    }
-                }
-                default -> {
-                    expected = plain.dataChanged(path);
-                    actual = dataChanged(path);
-                }
-            }
-            assertThat(actual).as("step %d", step).isEqualTo(expected);
-            assertThat(watches.count()).as("step %d", step).isEqualTo(plain.count());
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.protocol.client;
 
+import static io.quorate.protocol.Bytes.frame;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +29,7 @@ class ClientCodecTest {
         assertThat(request.hasReadOnlyFlag()).isFalse();
         assertThat(request.readOnly()).isFalse();
         ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.rejected(request.hasReadOnlyFlag(), false));
-        assertThat(written(out -> ClientCodec.writeMessage(answer, out))).hasSize(36);
+        assertThat(frame(answer)).hasSize(36);
     }
 
     @Test
@@ -41,7 +42,7 @@ class ClientCodecTest {
         assertThat(written(out -> ClientCodec.writeConnectRequest(request, out)))
                 .isEqualTo(hex(HANDSHAKE + "01"));
         ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.rejected(true, false));
-        assertThat(written(out -> ClientCodec.writeMessage(answer, out))).hasSize(37);
+        assertThat(frame(answer)).hasSize(37);
     }
 
     @Test
@@ -60,8 +61,7 @@ class ClientCodecTest {
 
         assertThat(request)
                 .isEqualTo(new ClientCodec.RequestFrame(7, new Request.Watchable(OpCode.GET_DATA, "/a", true)));
-        assertThat(written(out -> ClientCodec.writeRequest(7, request.request(), out)))
-                .isEqualTo(frame);
+        assertThat(frame(7, request.request())).isEqualTo(frame);
     }
 
     /// kazoo sends a null for an empty id.
@@ -120,9 +120,8 @@ class ClientCodecTest {
 
         ClientCodec.RequestFrame request = ClientCodec.readRequest(frame);
 
-        assertThat(request.request()).isEqualTo(new Request.Multi(OpCode.MULTI, List.of()));
-        assertThat(written(out -> ClientCodec.writeRequest(1, request.request(), out)))
-                .isEqualTo(frame);
+        assertThat(request.request()).isEqualTo(Requests.multi());
+        assertThat(frame(1, request.request())).isEqualTo(frame);
     }
 
     @Test
@@ -132,11 +131,9 @@ class ClientCodecTest {
         String setAcl = "00000007 00 ffffffff 00000002 2f61 ffffffff ffffffff";
         String end = "ffffffff 01 ffffffff";
 
-        assertThat(multi(OpCode.MULTI, check + end))
-                .isEqualTo(new Request.Multi(OpCode.MULTI, List.of(new Request.Check("/a", 3))));
+        assertThat(multi(OpCode.MULTI, check + end)).isEqualTo(Requests.multi(new Request.Check("/a", 3)));
         assertThat(multi(OpCode.MULTI_READ, getData + end))
-                .isEqualTo(new Request.Multi(
-                        OpCode.MULTI_READ, List.of(new Request.Watchable(OpCode.GET_DATA, "/a", false))));
+                .isEqualTo(Requests.multiRead(new Request.Watchable(OpCode.GET_DATA, "/a", false)));
         assertThat(multi(OpCode.MULTI, check + getData + end)).isInstanceOf(Request.Malformed.class);
         assertThat(multi(OpCode.MULTI_READ, check + end)).isInstanceOf(Request.Malformed.class);
         assertThat(multi(OpCode.MULTI, setAcl + end)).isInstanceOf(Request.Malformed.class);
@@ -165,15 +162,14 @@ class ClientCodecTest {
         ServerMessage reply =
                 new ServerMessage.Reply(5, new Zxid(9), ErrorCode.NO_NODE, new Response.Path("never seen"));
 
-        assertThat(written(out -> ClientCodec.writeMessage(reply, out)))
-                .isEqualTo(hex("00000005 0000000000000009 ffffff9b"));
+        assertThat(frame(reply)).isEqualTo(hex("00000005 0000000000000009 ffffff9b"));
     }
 
     @Test
     void aNotificationCarriesTheZxidOfItsTxn() {
         ServerMessage event = new ServerMessage.Notification(EventType.DATA_CHANGED, "/a", new Zxid(0x100000002L));
 
-        byte[] frame = written(out -> ClientCodec.writeMessage(event, out));
+        byte[] frame = frame(event);
 
         assertThat(frame).isEqualTo(hex("ffffffff 0000000100000002 00000000 00000003 00000003 00000002 2f61"));
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(frame);
@@ -185,8 +181,7 @@ class ClientCodecTest {
     void addWatchIsAnsweredWithFourZeroBytes() {
         ServerMessage reply = new ServerMessage.Reply(5, new Zxid(9), ErrorCode.OK, new Response.WatchAdded());
 
-        assertThat(written(out -> ClientCodec.writeMessage(reply, out)))
-                .isEqualTo(hex("00000005 0000000000000009 00000000 00000000"));
+        assertThat(frame(reply)).isEqualTo(hex("00000005 0000000000000009 00000000 00000000"));
     }
 
     @Test
@@ -196,8 +191,7 @@ class ClientCodecTest {
                 Response.Result.failed(ErrorCode.NO_NODE),
                 Response.Result.failed(ErrorCode.RUNTIME_INCONSISTENCY)));
 
-        byte[] frame = written(
-                out -> ClientCodec.writeMessage(new ServerMessage.Reply(5, new Zxid(9), ErrorCode.OK, multi), out));
+        byte[] frame = frame(new ServerMessage.Reply(5, new Zxid(9), ErrorCode.OK, multi));
 
         assertThat(frame)
                 .isEqualTo(hex("00000005 0000000000000009 00000000"
@@ -211,8 +205,7 @@ class ClientCodecTest {
     @Test
     void aStatIs68Bytes() {
         Stat stat = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
-        byte[] frame = written(out -> ClientCodec.writeMessage(
-                new ServerMessage.Reply(5, new Zxid(9), ErrorCode.OK, new Response.StatOnly(stat)), out));
+        byte[] frame = frame(new ServerMessage.Reply(5, new Zxid(9), ErrorCode.OK, new Response.StatOnly(stat)));
 
         assertThat(frame).hasSize(16 + 68);
         assertThat(ClientCodec.readResponse(

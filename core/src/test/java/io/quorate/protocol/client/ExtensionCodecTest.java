@@ -1,5 +1,6 @@
 package io.quorate.protocol.client;
 
+import static io.quorate.protocol.Bytes.frame;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,13 +56,13 @@ class ExtensionCodecTest {
     @MethodSource("requests")
     void eachRequestHasItsFieldsInOrder(String bytes, Request request) {
         byte[] frame = hex("00000007" + bytes);
-        assertThat(written(out -> ClientCodec.writeRequest(7, request, out))).isEqualTo(frame);
+        assertThat(frame(7, request)).isEqualTo(frame);
         Request read = ClientCodec.readRequest(frame).request();
         assertThat(read.op()).isEqualTo(request.op());
         if (!(request instanceof Request.Create)) {
             assertThat(read).isEqualTo(request);
         }
-        assertThat(written(out -> ClientCodec.writeRequest(7, read, out))).isEqualTo(frame);
+        assertThat(frame(7, read)).isEqualTo(frame);
     }
 
     @ParameterizedTest
@@ -77,21 +78,18 @@ class ExtensionCodecTest {
 
     @Test
     void writesAndChecksAreAllowedInAMultiButListsAreNot() {
-        Request multi = new Request.Multi(
-                OpCode.MULTI,
-                List.of(
-                        new Request.CheckNotExists("/a", -1),
-                        new Request.RemoveRecursive("/a", 4),
-                        new Request.CheckStat("/a", -1, STAT),
-                        new Request.TryRemove("/a", 0)));
-        byte[] frame = written(out -> ClientCodec.writeRequest(1, multi, out));
+        Request multi = Requests.multi(
+                new Request.CheckNotExists("/a", -1),
+                new Request.RemoveRecursive("/a", 4),
+                new Request.CheckStat("/a", -1, STAT),
+                new Request.TryRemove("/a", 0));
+        byte[] frame = frame(1, multi);
         assertThat(ClientCodec.readRequest(frame).request()).isEqualTo(multi);
-        Request create = new Request.Multi(OpCode.MULTI, List.of(creation(OpCode.CREATE_IF_NOT_EXISTS, 3)));
-        byte[] created = written(out -> ClientCodec.writeRequest(1, create, out));
+        Request create = Requests.multi(creation(OpCode.CREATE_IF_NOT_EXISTS, 3));
+        byte[] created = frame(1, create);
         assertThat(ClientCodec.readRequest(created).request()).isInstanceOf(Request.Multi.class);
-        Request lists = new Request.Multi(
-                OpCode.MULTI, List.of(new Request.FilteredList(OpCode.FILTERED_LIST, "/a", false, 0, false, false)));
-        byte[] wrong = written(out -> ClientCodec.writeRequest(1, lists, out));
+        Request lists = Requests.multi(new Request.FilteredList(OpCode.FILTERED_LIST, "/a", false, 0, false, false));
+        byte[] wrong = frame(1, lists);
         assertThat(ClientCodec.readRequest(wrong).request()).isInstanceOf(Request.Malformed.class);
     }
 
@@ -171,7 +169,7 @@ class ExtensionCodecTest {
     void anAclIsReadAsInACreate() {
         Request.Create create =
                 new Request.Create(OpCode.CREATE_IF_NOT_EXISTS, "/a", null, List.copyOf(Acl.OPEN), 0, 0);
-        byte[] frame = written(out -> ClientCodec.writeRequest(1, create, out));
+        byte[] frame = frame(1, create);
         assertThat(ClientCodec.readRequest(frame).request()).isEqualTo(create);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.protocol.client;
 
+import static io.quorate.protocol.Bytes.frame;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -135,15 +136,13 @@ class StockClientTest {
                         new Request.Reconfig("server.1=a:1:2;3", null, "", 0x100000000L),
                         new ReconfigRequest("server.1=a:1:2;3", null, "", 0x100000000L)),
                 Arguments.of(
-                        new Request.Multi(
-                                OpCode.MULTI,
-                                List.of(
-                                        new Request.Create(OpCode.CREATE, "/a", DATA, List.copyOf(ACL), 3, 0),
-                                        new Request.Create(OpCode.CREATE_CONTAINER, "/c", DATA, List.copyOf(ACL), 4, 0),
-                                        new Request.Create(OpCode.CREATE_TTL, "/t", DATA, List.copyOf(ACL), 6, 1000),
-                                        new Request.Delete("/a", 1),
-                                        new Request.SetData("/b", null, 2),
-                                        new Request.Check("/c", 3))),
+                        Requests.multi(
+                                new Request.Create(OpCode.CREATE, "/a", DATA, List.copyOf(ACL), 3, 0),
+                                new Request.Create(OpCode.CREATE_CONTAINER, "/c", DATA, List.copyOf(ACL), 4, 0),
+                                new Request.Create(OpCode.CREATE_TTL, "/t", DATA, List.copyOf(ACL), 6, 1000),
+                                new Request.Delete("/a", 1),
+                                new Request.SetData("/b", null, 2),
+                                new Request.Check("/c", 3)),
                         new MultiOperationRecord(List.of(
                                 Op.create("/a", DATA, ZooKeeperJute.acl(ACL), CreateMode.EPHEMERAL_SEQUENTIAL),
                                 Op.create("/c", DATA, ZooKeeperJute.acl(ACL), CreateMode.CONTAINER),
@@ -157,11 +156,9 @@ class StockClientTest {
                                 Op.setData("/b", null, 2),
                                 Op.check("/c", 3)))),
                 Arguments.of(
-                        new Request.Multi(
-                                OpCode.MULTI_READ,
-                                List.of(
-                                        new Request.Watchable(OpCode.GET_DATA, "/a", false),
-                                        new Request.Watchable(OpCode.GET_CHILDREN, "/b", false))),
+                        Requests.multiRead(
+                                new Request.Watchable(OpCode.GET_DATA, "/a", false),
+                                new Request.Watchable(OpCode.GET_CHILDREN, "/b", false)),
                         new MultiOperationRecord(List.of(Op.getData("/a"), Op.getChildren("/b")))));
     }
 
@@ -226,7 +223,7 @@ class StockClientTest {
     void requestsMatchZooKeeper(Request request, Record stock) {
         byte[] frame = ZooKeeperJute.bytes(new RequestHeader(42, request.op().code()), stock);
 
-        assertThat(written(out -> ClientCodec.writeRequest(42, request, out))).isEqualTo(frame);
+        assertThat(frame(42, request)).isEqualTo(frame);
         assertThat(ClientCodec.readRequest(frame).request())
                 .usingRecursiveComparison()
                 .isEqualTo(request);
@@ -238,7 +235,7 @@ class StockClientTest {
         byte[] frame = ZooKeeperJute.bytes(new ReplyHeader(42, 0x100000002L, 0), stock);
         ServerMessage reply = new ServerMessage.Reply(42, new Zxid(0x100000002L), ErrorCode.OK, response);
 
-        assertThat(written(out -> ClientCodec.writeMessage(reply, out))).isEqualTo(frame);
+        assertThat(frame(reply)).isEqualTo(frame);
         ClientCodec.ReplyFrame read = ClientCodec.readReply(frame);
         assertThat(read.xid()).isEqualTo(42);
         assertThat(read.zxid()).isEqualTo(new Zxid(0x100000002L));
@@ -272,8 +269,7 @@ class StockClientTest {
         assertThat(ClientCodec.readConnectRequest(frame))
                 .usingRecursiveComparison()
                 .isEqualTo(request);
-        assertThat(written(out -> ClientCodec.writeMessage(new ServerMessage.Handshake(response), out)))
-                .isEqualTo(answer);
+        assertThat(frame(new ServerMessage.Handshake(response))).isEqualTo(answer);
         assertThat(ClientCodec.readConnectResponse(answer))
                 .usingRecursiveComparison()
                 .isEqualTo(response);
@@ -284,8 +280,7 @@ class StockClientTest {
         for (EventType type : EventType.values()) {
             byte[] frame = ZooKeeperJute.bytes(new ReplyHeader(-1, 9, 0), new WatcherEvent(type.code(), 3, "/a"));
 
-            assertThat(written(out ->
-                            ClientCodec.writeMessage(new ServerMessage.Notification(type, "/a", new Zxid(9)), out)))
+            assertThat(frame(new ServerMessage.Notification(type, "/a", new Zxid(9))))
                     .isEqualTo(frame);
         }
     }

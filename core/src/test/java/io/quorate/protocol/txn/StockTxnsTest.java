@@ -81,8 +81,7 @@ class StockTxnsTest {
     @ParameterizedTest
     @MethodSource("txns")
     void txnsMatchZooKeeper(Txn txn, Record stock) throws IOException {
-        org.apache.zookeeper.txn.TxnHeader header = new org.apache.zookeeper.txn.TxnHeader(
-                77, 5, 0x300000007L, 1234567890123L, txn.type().code());
+        var header = header(txn.type());
         byte[] entry = Util.marshallTxnEntry(header, stock, new org.apache.zookeeper.txn.TxnDigest(2, -5));
 
         assertThat(TxnCodec.encode(HEADER, txn, DIGEST)).isEqualTo(entry);
@@ -112,8 +111,7 @@ class StockTxnsTest {
 
     @Test
     void withoutDigestsNothingFollowsTheBody() throws IOException {
-        org.apache.zookeeper.txn.TxnHeader header =
-                new org.apache.zookeeper.txn.TxnHeader(77, 5, 0x300000007L, 1234567890123L, OpCode.DELETE.code());
+        var header = header(OpCode.DELETE);
         byte[] entry = Util.marshallTxnEntry(header, new DeleteTxn("/a"), null);
 
         assertThat(TxnCodec.encode(HEADER, new Txn.Delete(OpCode.DELETE, "/a"), null))
@@ -123,8 +121,7 @@ class StockTxnsTest {
 
     @Test
     void theOldestCreateIsUnderstood() throws IOException {
-        org.apache.zookeeper.txn.TxnHeader header =
-                new org.apache.zookeeper.txn.TxnHeader(77, 5, 0x300000007L, 1234567890123L, OpCode.CREATE.code());
+        var header = header(OpCode.CREATE);
         byte[] entry = Util.marshallTxnEntry(header, new CreateTxnV0("/a", DATA, ZooKeeperJute.acl(ACL), true), null);
 
         assertThat(TxnCodec.decode(entry).txn())
@@ -135,8 +132,7 @@ class StockTxnsTest {
     /// Written with `closeSessionTxn.enabled=false`, with or without a digest.
     @Test
     void closeSessionWithoutABodyIsUnderstood() throws IOException {
-        org.apache.zookeeper.txn.TxnHeader header = new org.apache.zookeeper.txn.TxnHeader(
-                77, 5, 0x300000007L, 1234567890123L, OpCode.CLOSE_SESSION.code());
+        var header = header(OpCode.CLOSE_SESSION);
         byte[] bare = Util.marshallTxnEntry(header, null, null);
         byte[] withDigest = Util.marshallTxnEntry(header, null, new org.apache.zookeeper.txn.TxnDigest(2, -5));
 
@@ -148,5 +144,9 @@ class StockTxnsTest {
 
     private static org.apache.zookeeper.txn.Txn member(OpCode op, Record body) {
         return new org.apache.zookeeper.txn.Txn(op.code(), ZooKeeperJute.bytes(body));
+    }
+
+    private static org.apache.zookeeper.txn.TxnHeader header(OpCode op) {
+        return new org.apache.zookeeper.txn.TxnHeader(77, 5, 0x300000007L, 1234567890123L, op.code());
     }
 }

@@ -2,10 +2,10 @@ package io.quorate.replica.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import java.util.ArrayList;
@@ -28,8 +28,7 @@ final class RequestForwardingTest {
         forwarding.revalidate(AFTER, MOVE);
         forwarding.forward(BEFORE, write(2));
         assertThat(forwarding.onRevalidated(SESSION, true)).isEqualTo(AFTER);
-        forwarding.forward(
-                BEFORE, new PeerMessage.Forward(SESSION, 3, new Request.Bare(OpCode.CLOSE_SESSION), List.of()));
+        forwarding.forward(BEFORE, new PeerMessage.Forward(SESSION, 3, Requests.CLOSE_SESSION, List.of()));
         forwarding.forward(AFTER, write(4));
 
         assertThat(toLeader).containsExactly(write(1), MOVE, write(4));
@@ -62,7 +61,7 @@ final class RequestForwardingTest {
     }
 
     private static PeerMessage.Forward sync(SessionId session, int cxid) {
-        return new PeerMessage.Forward(session, cxid, new Request.PathOnly(OpCode.SYNC, "/"), List.of());
+        return new PeerMessage.Forward(session, cxid, Requests.sync("/"), List.of());
     }
 
     private static PeerMessage.Forward write(int cxid) {

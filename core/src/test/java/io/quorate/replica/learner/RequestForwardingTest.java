@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.client.Requests;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import java.util.ArrayList;

@@ -29,6 +29,7 @@ class ElectionTest {
 
     private record Message(ServerId from, ServerId to, ElectionNotification notification) {}
 
+    private final EnsembleConfig three = participants(3);
     private final ArrayDeque<Message> wire = new ArrayDeque<>();
     private final Map<Long, Election> servers = new TreeMap<>();
     private final List<String> explanations = new ArrayList<>();
@@ -39,25 +40,25 @@ class ElectionTest {
     void ofFiveFreshServersStartedOneByOneTheThirdLeads() {
         EnsembleConfig five = participants(5);
 
-        start(1, five, Zxid.ZERO, 0);
+        startNew(five, 1);
         pass(5);
         assertThat(state(1)).isEqualTo(ServerState.LOOKING);
 
-        start(2, five, Zxid.ZERO, 0);
+        startNew(five, 2);
         pass(5);
         assertThat(state(1)).isEqualTo(ServerState.LOOKING);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
         assertThat(explanations).contains("1: 2 of 5 votes for 2, 3 are needed: stays LOOKING");
 
-        start(3, five, Zxid.ZERO, 0);
+        startNew(five, 3);
         pass(1);
         assertThat(state(3)).isEqualTo(ServerState.LEADING);
         assertThat(state(1)).isEqualTo(ServerState.FOLLOWING);
         assertThat(state(2)).isEqualTo(ServerState.FOLLOWING);
 
-        start(4, five, Zxid.ZERO, 0);
+        startNew(five, 4);
         pass(1);
-        start(5, five, Zxid.ZERO, 0);
+        startNew(five, 5);
         pass(1);
         assertThat(state(3)).isEqualTo(ServerState.LEADING);
         assertThat(state(4)).isEqualTo(ServerState.FOLLOWING);
@@ -67,7 +68,6 @@ class ElectionTest {
 
     @Test
     void theLargerHistoryWinsOverTheLargerId() {
-        EnsembleConfig three = participants(3);
         start(1, three, Zxid.of(1, 9), 1);
         start(2, three, Zxid.of(1, 7), 1);
         start(3, three, Zxid.of(1, 8), 1);
@@ -78,7 +78,6 @@ class ElectionTest {
 
     @Test
     void theLaterEpochWinsOverTheLargerHistory() {
-        EnsembleConfig three = participants(3);
         start(1, three, Zxid.of(1, 3), 2);
         start(2, three, Zxid.of(1, 9), 1);
         start(3, three, Zxid.of(1, 9), 1);
@@ -88,27 +87,25 @@ class ElectionTest {
 
     @Test
     void oneServerOfThreeNeverDecides() {
-        start(1, participants(3), Zxid.ZERO, 0);
+        startNew(participants(3), 1);
         pass(120);
         assertThat(state(1)).isEqualTo(ServerState.LOOKING);
     }
 
     @Test
     void aLoneServerOfAnEnsembleOfOneLeadsAtOnce() {
-        start(1, EnsembleConfig.standalone(new ServerId(1)), Zxid.ZERO, 0);
+        startNew(EnsembleConfig.standalone(new ServerId(1)), 1);
         assertThat(state(1)).isEqualTo(ServerState.LEADING);
     }
 
     @Test
     void majorityWaitsForABetterVoteUnlessAllHaveVoted() {
-        EnsembleConfig three = participants(3);
-        start(1, three, Zxid.ZERO, 0);
-        start(2, three, Zxid.ZERO, 0);
+        startNew(three, 1, 2);
         deliver();
         assertThat(state(2))
                 .as("two of three have voted, the third may still come")
                 .isEqualTo(ServerState.LOOKING);
-        start(3, three, Zxid.ZERO, 0);
+        startNew(three, 3);
         deliver();
         assertThat(state(3)).as("all three agree").isEqualTo(ServerState.LEADING);
     }
@@ -116,9 +113,7 @@ class ElectionTest {
     /// For example, after the leader has crashed.
     @Test
     void votesOfDisconnectedServersAreNotAwaited() {
-        EnsembleConfig three = participants(3);
-        start(1, three, Zxid.ZERO, 0);
-        start(2, three, Zxid.ZERO, 0);
+        startNew(three, 1, 2);
         deliver();
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
         server(1).onPeerLost(new ServerId(3), now);
@@ -129,14 +124,13 @@ class ElectionTest {
 
     @Test
     void aServerWithoutAHistoryThatWasNotDeclaredNewDoesNotVote() {
-        EnsembleConfig three = participants(3);
         start(1, three, Zxid.UNKNOWN, 0);
-        start(2, three, Zxid.ZERO, 0);
+        startNew(three, 2);
         pass(30);
         assertThat(state(1)).isEqualTo(ServerState.LOOKING);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
 
-        start(3, three, Zxid.ZERO, 0);
+        startNew(three, 3);
         pass(60);
         assertThat(state(3)).isEqualTo(ServerState.LEADING);
         assertThat(state(1)).as("it still follows an established leader").isEqualTo(ServerState.FOLLOWING);
@@ -145,7 +139,6 @@ class ElectionTest {
     /// A short-lived leader has truncated this server's log. Other servers still vote for its former zxid.
     @Test
     void voteForATruncatedZxidStartsANewRound() {
-        EnsembleConfig three = participants(3);
         Election two = start(2, three, Zxid.of(1, 35), 1);
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
         two.onNotification(new ServerId(1), notification(ServerState.LOOKING, before), now);
@@ -177,7 +170,6 @@ class ElectionTest {
 
     @Test
     void leaderIsFollowedOnlyAfterItsOwnNotification() {
-        EnsembleConfig three = participants(3);
         Election two = start(2, three, Zxid.ZERO, 0);
         Vote forOne = new Vote(new ServerId(1), Zxid.of(5, 5), 4, 5);
         two.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
@@ -190,12 +182,11 @@ class ElectionTest {
 
     @Test
     void serverInAnEarlierRoundJoinsTheLaterRound() {
-        EnsembleConfig three = participants(3);
         Election one = start(1, three, Zxid.ZERO, 0);
         one.lookForLeader(Zxid.ZERO, 0, now);
         one.lookForLeader(Zxid.ZERO, 0, now);
         wire.clear();
-        start(2, three, Zxid.ZERO, 0);
+        startNew(three, 2);
         pass(1);
         assertThat(state(2)).isEqualTo(ServerState.LEADING);
         assertThat(server(2).vote().round()).isEqualTo(3);
@@ -349,8 +340,8 @@ class ElectionTest {
     void nonVotersDoNotReplyToEachOtherForever() {
         for (int size : new int[] {1, 3}) {
             // In ensembles of one they lead immediately; in ensembles of three they keep looking.
-            start(1, participants(1, size), Zxid.ZERO, 0);
-            start(7, participants(7, size), Zxid.ZERO, 0);
+            startNew(participants(1, size), 1);
+            startNew(participants(7, size), 7);
             wire.clear();
             wire.add(new Message(
                     new ServerId(7),
@@ -369,7 +360,7 @@ class ElectionTest {
     @Test
     void voteIsResentWithExponentialBackoff() {
         backoff = new Election.ResendBackoff(500, 1500);
-        start(1, participants(3), Zxid.ZERO, 0);
+        startNew(participants(3), 1);
         List<Long> sentAtMillis = new ArrayList<>();
         long began = now;
         for (int i = 0; i < 5_000; i++) {
@@ -417,6 +408,12 @@ class ElectionTest {
 
     private Election start(long id, EnsembleConfig config, Zxid last, long epoch) {
         return start(id, Configurations.of(config), last, epoch);
+    }
+
+    private void startNew(EnsembleConfig config, long... ids) {
+        for (long id : ids) {
+            start(id, config, Zxid.ZERO, 0);
+        }
     }
 
     private Election start(long id, Configurations configurations) {

@@ -120,7 +120,7 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         if (used != expected && !(used == withoutOwn && largestBytes > own / 5 * 4)) {
             throw Guarantee.I_MEMORY.violation(
                     "leader %s proposes %s with the limit %s of server %s, expected %s; the others have reported %s",
-                    server.id(), txn, used, String.valueOf(status.memory().limitingServer()), expected, limits);
+                    server.id(), txn, used, status.memory().limitingServer(), expected, limits);
         }
         if (used != expected) {
             counters.count("memory: proposal with a suspended limit");

@@ -82,8 +82,7 @@ public final class RecoveredHistoryChecker implements SimulationListener {
             ZnodeVersion found = after.find(znode.path());
             // Servers write the configuration and the usage of quotas themselves.
             if (found == null || !(znode.path().startsWith("/zookeeper/") || isSame(znode, found))) {
-                throw Guarantee.I_RECOVERED.violation(
-                        "a recovery from %s turns %s into %s", before, znode, String.valueOf(found));
+                throw Guarantee.I_RECOVERED.violation("a recovery from %s turns %s into %s", before, znode, found);
             }
         }
     }

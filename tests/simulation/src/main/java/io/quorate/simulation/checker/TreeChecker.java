@@ -50,8 +50,7 @@ final class TreeChecker implements SimulationListener {
             LoggedTxn known = states.find(txn.zxid());
             if (known == null || !Arrays.equals(known.encoded(), txn.encoded())) {
                 throw Guarantee.I_RECOVERY.violation(
-                        "server %s has %s in its log, but the proposed txn is %s",
-                        server.id(), txn, String.valueOf(known));
+                        "server %s has %s in its log, but the proposed txn is %s", server.id(), txn, known);
             }
             end = txn.zxid();
         }

@@ -1,5 +1,7 @@
 package io.quorate.simulation.report;
 
+import org.jspecify.annotations.Nullable;
+
 /// The invariants that the checkers know: `I_` for the servers, defined in `docs/architecture.md`, and `R_` for the
 /// recipes, defined in `docs/simulation.md`.
 public enum Guarantee {
@@ -95,7 +97,7 @@ public enum Guarantee {
     R_VIEW_STALE;
 
     /// @param what a format string that describes the violation
-    public InvariantViolation violation(String what, Object... values) {
+    public InvariantViolation violation(String what, @Nullable Object... values) {
         return new InvariantViolation(this, what.formatted(values));
     }
 

@@ -75,7 +75,7 @@ final class ConfigFiles {
             return DynamicFiles.read(FILE, this::find);
         } catch (InvalidConfigException e) {
             throw Guarantee.I_CONFIG_FILE.violation(
-                    "server %s cannot read its own configuration: %s", self, String.valueOf(e.getMessage()));
+                    "server %s cannot read its own configuration: %s", self, e.getMessage());
         }
     }
 

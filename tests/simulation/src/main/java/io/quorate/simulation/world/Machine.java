@@ -354,7 +354,7 @@ public final class Machine implements ServerView {
     private void refused(StorageFailure failure) {
         if (!diskState.wasEverDamaged() && !diskErrors) {
             throw Guarantee.I_RECOVERY.violation(
-                    "server %s cannot start from its own disk: %s", id, String.valueOf(failure.getMessage()));
+                    "server %s cannot start from its own disk: %s", id, failure.getMessage());
         }
         diskState.onRefused();
         refusal = failure;

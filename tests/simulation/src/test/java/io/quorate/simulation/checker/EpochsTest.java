@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class EpochsTest {
     private final ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+    private final ScriptedEnsemble fresh = new ScriptedEnsemble();
 
     private static Effect vote(ServerId of, Zxid zxid, long epoch) {
         return new Effect.SendNotification(
@@ -43,7 +44,6 @@ class EpochsTest {
 
     @Test
     void aSecondLeaderOfAnEpochIsFoundWhenItClaimsIt() {
-        ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(TWO);
         fresh.acceptEpoch(LEADER, 1);
         fresh.acceptEpoch(TWO, 1);
@@ -70,7 +70,6 @@ class EpochsTest {
 
     @Test
     void acceptedEpochIsDurableBeforeAckEpoch() {
-        ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(ONE);
         fresh.acceptEpoch(LEADER, 1);
         fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000));
@@ -81,7 +80,6 @@ class EpochsTest {
 
     @Test
     void aLeaderPromisesItsOwnEpochFirst() {
-        ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(ONE);
         assertViolates(
                 Guarantee.I_EPOCH_PROMISE, () -> fresh.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000)));
@@ -104,7 +102,6 @@ class EpochsTest {
 
     @Test
     void anEpochIsAcceptedOnce() {
-        ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(ONE);
         fresh.acceptEpoch(LEADER, 1);
         fresh.acceptEpoch(ONE, 1);
@@ -136,7 +133,6 @@ class EpochsTest {
 
     @Test
     void aLeaderMayNotHavePromisedALaterEpoch() {
-        ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(ONE);
         fresh.acceptEpoch(LEADER, 1);
         fresh.acceptEpoch(ONE, 1);
@@ -172,7 +168,6 @@ class EpochsTest {
 
     @Test
     void aFollowerAcknowledgesTheLeadersHistoryOnlyOnceItsEpochIsOnDisk() {
-        ScriptedEnsemble fresh = new ScriptedEnsemble();
         fresh.connect(ONE);
         fresh.acceptEpoch(LEADER, 1);
         fresh.acceptEpoch(ONE, 1);

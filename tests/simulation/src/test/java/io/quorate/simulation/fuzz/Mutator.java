@@ -30,42 +30,42 @@ final class Mutator {
         Integer.MIN_VALUE
     };
 
-    private final RandomGenerator randomStreams;
+    private final RandomGenerator random;
     private final List<byte[]> corpus;
 
-    Mutator(RandomGenerator randomStreams, List<byte[]> corpus) {
-        this.randomStreams = randomStreams;
+    Mutator(RandomGenerator random, List<byte[]> corpus) {
+        this.random = random;
         this.corpus = corpus;
     }
 
     byte[] next() {
         byte[] bytes = any();
-        for (int times = 1 + randomStreams.nextInt(4); times > 0; times--) {
+        for (int times = 1 + random.nextInt(4); times > 0; times--) {
             bytes = changed(bytes);
         }
         return bytes;
     }
 
     private byte[] any() {
-        return corpus.get(randomStreams.nextInt(corpus.size())).clone();
+        return corpus.get(random.nextInt(corpus.size())).clone();
     }
 
     private byte[] changed(byte[] bytes) {
         if (bytes.length == 0) {
             return any();
         }
-        int at = randomStreams.nextInt(bytes.length);
-        return switch (randomStreams.nextInt(10)) {
-            case 0 -> with(bytes, at, (byte) randomStreams.nextInt());
-            case 1 -> with(bytes, at, (byte) (bytes[at] ^ 1 << randomStreams.nextInt(Byte.SIZE)));
-            case 2 -> with(bytes, at, (byte) (bytes[at] + randomStreams.nextInt(-2, 3)));
-            case 3, 4 -> withInt(bytes, at, BOUNDARIES[randomStreams.nextInt(BOUNDARIES.length)]);
+        int at = random.nextInt(bytes.length);
+        return switch (random.nextInt(10)) {
+            case 0 -> with(bytes, at, (byte) random.nextInt());
+            case 1 -> with(bytes, at, (byte) (bytes[at] ^ 1 << random.nextInt(Byte.SIZE)));
+            case 2 -> with(bytes, at, (byte) (bytes[at] + random.nextInt(-2, 3)));
+            case 3, 4 -> withInt(bytes, at, BOUNDARIES[random.nextInt(BOUNDARIES.length)]);
             // A length field close to the number of remaining bytes, so that it just fits or just does not.
-            case 5 -> withInt(bytes, at, bytes.length - at - Integer.BYTES + randomStreams.nextInt(-3, 4));
+            case 5 -> withInt(bytes, at, bytes.length - at - Integer.BYTES + random.nextInt(-3, 4));
             case 6 -> Arrays.copyOf(bytes, at);
             case 7 -> spliced(bytes, at, any());
-            case 8 -> without(bytes, at, Math.min(bytes.length - at, 1 + randomStreams.nextInt(16)));
-            default -> repeated(bytes, at, Math.min(bytes.length - at, 1 + randomStreams.nextInt(64)));
+            case 8 -> without(bytes, at, Math.min(bytes.length - at, 1 + random.nextInt(16)));
+            default -> repeated(bytes, at, Math.min(bytes.length - at, 1 + random.nextInt(64)));
         };
     }
 
@@ -83,7 +83,7 @@ final class Mutator {
     }
 
     private byte[] spliced(byte[] bytes, int at, byte[] other) {
-        int from = other.length == 0 ? 0 : randomStreams.nextInt(other.length);
+        int from = other.length == 0 ? 0 : random.nextInt(other.length);
         return ZooKeeperRecords.joined(Arrays.copyOf(bytes, at), Arrays.copyOfRange(other, from, other.length));
     }
 

@@ -15,11 +15,11 @@ final class Pieces {
 
     /// The lengths of the pieces. A piece may be a single byte.
     static List<Integer> of(byte[] input) {
-        RandomGenerator randomStreams = new RandomStreams(Arrays.hashCode(input)).stream("pieces");
+        RandomGenerator random = new RandomStreams(Arrays.hashCode(input)).stream("pieces");
         List<Integer> lengths = new ArrayList<>();
         for (int left = input.length; left > 0; left -= lengths.getLast()) {
-            int longest = randomStreams.nextInt(4) == 0 ? MAX_LONG_PIECE : MAX_SHORT_PIECE;
-            lengths.add(Math.min(left, 1 + randomStreams.nextInt(longest)));
+            int longest = random.nextInt(4) == 0 ? MAX_LONG_PIECE : MAX_SHORT_PIECE;
+            lengths.add(Math.min(left, 1 + random.nextInt(longest)));
         }
         return lengths;
     }

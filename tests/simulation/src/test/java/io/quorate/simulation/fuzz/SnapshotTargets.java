@@ -67,30 +67,26 @@ final class SnapshotTargets {
         Tree tree = GuardedDecoder.decodeWithin(
                 GuardedDecoder.CONSTANT_BYTES + TREE_BYTES_PER_BYTE * bytes.length,
                 MalformedException.class,
-                () -> treeOf(bytes, format));
+                () -> treeOf(bytes, format, NAMED));
         if (tree != null) {
             checkWritten(tree);
         }
     }
 
-    private static Tree treeOf(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
+    private static Tree treeOf(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format, Zxid zxid) {
         TreeBuilder builder = new TreeBuilder();
         SnapshotDecoder decoder = format.apply(builder);
         decoder.feed(bytes, 0, bytes.length);
         if (!decoder.isComplete()) {
             throw new MalformedException("it ends in the middle");
         }
-        return builder.build(NAMED);
+        return builder.build(zxid);
     }
 
     /// A snapshot of `tree` must give the same tree.
     static void checkWritten(Tree tree) {
-        byte[] written = encoded(SnapshotEncoder.forFile(tree));
-        TreeBuilder builder = new TreeBuilder();
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder);
-        decoder.feed(written, 0, written.length);
-        Tree again = builder.build(tree.zxid());
-        if (!decoder.isComplete() || !tree.contentEquals(again)) {
+        Tree again = treeOf(encoded(SnapshotEncoder.forFile(tree)), SnapshotDecoder::forFile, tree.zxid());
+        if (!tree.contentEquals(again)) {
             throw new AssertionError("wrote " + tree + ", and then read " + again);
         }
     }

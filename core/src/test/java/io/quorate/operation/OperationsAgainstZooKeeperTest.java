@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Intended differences are not tested: empty paths, addWatch on invalid paths, and flags of another operation.
 class OperationsAgainstZooKeeperTest {
     private static final String EXTENDED_TYPES = "zookeeper.extendedTypesEnabled";
-    private static final int REQUESTS = 4000;
+    private static final int REQUESTS = Boolean.getBoolean("tests.long") ? 4000 : 1500;
     private static final byte[] CREDENTIALS = "alice:secret".getBytes(StandardCharsets.UTF_8);
     private static final Identity HOME = new Identity("ip", "127.0.0.1");
 

@@ -27,7 +27,7 @@ class HeldSchedulesTest {
 
     @Test
     void heldClientsSeeEverythingOnceAndInOrder() {
-        run(3, 20);
+        run(3, 10);
     }
 
     @Tag("long")

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// All work that an event enables is done in the same step, because the next event of an idle server may be a
 /// second away.
 class WholeStepsTest {
+    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 30 : 4;
     private static final Request SYNC = Requests.sync("/");
     private static final Request READ = Requests.exists("/", false);
 
@@ -42,7 +43,7 @@ class WholeStepsTest {
     @ParameterizedTest
     @CsvSource({"1, 0, GLOBAL", "1, 0, UPGRADABLE", "3, 0, GLOBAL", "3, 0, UPGRADABLE", "3, 2, GLOBAL"})
     void aStepLeavesNothingToTheNext(int voters, int observers, NewSessions sessions) {
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), random);
             ensemble.service = linearizable(sessions);

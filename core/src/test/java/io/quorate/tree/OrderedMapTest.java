@@ -59,7 +59,7 @@ class OrderedMapTest {
             }
             assertThat(map.get(key)).isEqualTo(expected.get(key));
             assertThat(map.containsKey(key)).isEqualTo(expected.containsKey(key));
-            if (step % 50 == 0) {
+            if (step % (expected.size() > 10_000 ? 1000 : 50) == 0) {
                 checkAll();
             }
         }

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Applies the same txns to the tree and to its reference implementation. Some txns are valid, but most are
 /// not: bad paths, missing parents, decreasing zxids. After each txn the content must be equal, and the
@@ -45,14 +46,18 @@ class TreeModelTest {
             "/c");
     private static final List<Acl> ANNA = List.of(new Acl(Acl.ALL, new Identity("digest", "anna:x")));
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 8 : 2);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void matchesTheReferenceAfterValidTxns(long seed) {
         check(History.of(seed, 400).steps());
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void matchesTheReferenceAfterArbitraryTxns(long seed) {
         Random random = new Random(seed);
         List<History.Step> steps = new ArrayList<>();

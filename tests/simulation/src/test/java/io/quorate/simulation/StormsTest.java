@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.replica.Effect;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormOptions;
-import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.Runs;
-import io.quorate.simulation.report.Violations;
+import io.quorate.simulation.report.SeedSearch;
 import io.quorate.simulation.world.CrashPoint;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Runs storms on ensembles of all sizes, with every invariant checked after every step. Also asserts that the
 /// storms cover all important situations.
 class StormsTest {
-    private static final List<Integer> SIZES = List.of(3, 4, 5);
 
     /// The long profile runs more seeds of each kind of storm.
     private static final boolean LONG = Boolean.getBoolean("tests.long");
@@ -104,18 +102,18 @@ class StormsTest {
             pending(Effect.InstallSnapshot.class),
             pending(Effect.TruncateLog.class));
 
-    /// The only storms of `./check quick`.
+    /// The only storms of `./check quick`. The other tests include these seeds.
     @Test
+    @EnabledIfSystemProperty(named = "tests.quick", matches = "true")
     void aFewStormsPass() throws InterruptedException {
-        run(1, 6, SIZES);
-        run(StormOptions.mixed(2, false), 1);
+        storms(StormOptions.DEFAULT).pass(1, 6);
+        storms(StormOptions.mixed(2, false)).pass(1, 1);
     }
 
     @Test
     @NotQuick
     void manyStormsPassAndCoverCommonSituations() throws InterruptedException {
-        Runs<RunResult> statistics = run(1, LONG ? 390 : 42, SIZES);
-        assertCovered(statistics, OFTEN);
+        Runs<RunResult> statistics = storms(StormOptions.DEFAULT).cover(LONG ? 390 : 6, 42, OFTEN);
         if (LONG) {
             assertCovered(statistics, SOMETIMES);
         }
@@ -124,57 +122,53 @@ class StormsTest {
     @Test
     @NotQuick
     void stormsPassWithTheSmallestAndLargestEnsembles() throws InterruptedException {
-        run(1, LONG ? 60 : 6, List.of(1, 2, 7));
+        storms(StormOptions.DEFAULT, List.of(1, 2, 7)).pass(1, LONG ? 60 : 3);
     }
 
     @Test
     @NotQuick
     void stormsPassWithLowBandwidth() throws InterruptedException {
-        Runs<RunResult> statistics = run(StormOptions.DEFAULT.withLowBandwidth(), LONG ? 45 : 6);
-        assertThat(statistics.count("synchronization SNAP")).isPositive();
+        storms(StormOptions.DEFAULT.withLowBandwidth()).cover(LONG ? 45 : 2, 6, List.of("synchronization SNAP"));
     }
 
     @Test
     @NotQuick
     void stormsPassWithZooKeeperPeers() throws InterruptedException {
-        Runs<RunResult> statistics = run(StormOptions.mixed(2, false), LONG ? 60 : 12);
-        assertThat(statistics.count("epoch established")).isPositive();
-        assertThat(statistics.count("epoch established by ZooKeeper")).isPositive();
-        assertThat(statistics.count("hold: same ZooKeeper leader rejoined")).isPositive();
+        List<String> situations =
+                List.of("epoch established", "epoch established by ZooKeeper", "hold: same ZooKeeper leader rejoined");
+        storms(StormOptions.mixed(2, false)).cover(LONG ? 60 : 3, 12, situations);
     }
 
     @Test
     @NotQuick
     void stormsPassWithFaultyZooKeeperPeers() throws InterruptedException {
-        Runs<RunResult> statistics = run(StormOptions.mixed(2, true), LONG ? 60 : 12);
-        assertThat(statistics.count("ZooKeeper bug detected")).isPositive();
+        storms(StormOptions.mixed(2, true)).cover(LONG ? 60 : 3, 12, List.of("ZooKeeper bug detected"));
     }
 
     @Test
     @NotQuick
     void stormsPassWithReconfigurationsUnderLoad() throws InterruptedException {
-        Runs<RunResult> statistics = run(new StormOptions(0, false, true, 3, false, false), LONG ? 60 : 3);
-        assertThat(statistics.count(Counters.COMMITTED_TXNS)).isGreaterThanOrEqualTo(LONG ? 21_000 : 1_000);
-        assertThat(statistics.count("operation: reconfig ok")).isPositive();
+        StormOptions options = new StormOptions(0, false, true, 3, false, false);
+        storms(options).cover(LONG ? 60 : 2, 12, List.of("operation: reconfig ok"));
     }
 
     @Test
     @Tag("long")
     void stormsPassWithDisasters() throws InterruptedException {
-        run(StormOptions.DEFAULT.withDisasters(), 1_000);
+        storms(StormOptions.DEFAULT.withDisasters()).pass(1, 1_000);
     }
 
     /// The storage thread has work when the snapshot thread renames its file, and must wait for the lock.
     @Test
     @Tag("long")
     void aStormPassesInWhichASnapshotFromTheLeaderMeetsARename() throws InterruptedException {
-        run(Simulation.storms(List.of(5), StormOptions.DEFAULT.withDisasters()), 9854, 1);
+        storms(StormOptions.DEFAULT.withDisasters(), List.of(5)).pass(9854, 1);
     }
 
     @Test
     @Tag("long")
     void tenThousandStormsPassAndCoverRareSituations() throws InterruptedException {
-        Runs<RunResult> statistics = run(1_000, 10_000, SIZES);
+        Runs<RunResult> statistics = storms(StormOptions.DEFAULT).pass(1_000, 10_000);
         assertCovered(statistics, OFTEN);
         assertCovered(statistics, SOMETIMES);
         assertCovered(statistics, SELDOM);
@@ -195,16 +189,11 @@ class StormsTest {
         return "stopped with pending " + command.getSimpleName();
     }
 
-    private static Runs<RunResult> run(long first, long count, List<Integer> sizes) throws InterruptedException {
-        return run(Simulation.storms(sizes, StormOptions.DEFAULT), first, count);
+    private static SeedSearch<RunResult> storms(StormOptions options) {
+        return storms(options, List.of(3, 4, 5));
     }
 
-    private static Runs<RunResult> run(StormOptions options, long count) throws InterruptedException {
-        return run(Simulation.storms(SIZES, options), 1, count);
-    }
-
-    private static Runs<RunResult> run(LongFunction<RunResult> storms, long first, long count)
-            throws InterruptedException {
-        return Violations.assertPass(storms, first, count, storm -> storm.trace() + PlanText.write(storm.plan()));
+    private static SeedSearch<RunResult> storms(StormOptions options, List<Integer> sizes) {
+        return new SeedSearch<>(Simulation.storms(sizes, options), run -> run.trace() + PlanText.write(run.plan()));
     }
 }

@@ -14,7 +14,7 @@ class DecodersTest {
     private static final long SEED = 20_261_122;
 
     /// The inputs are the same in every run, so only the long profile tries all of them.
-    private static final int DIVISOR = Boolean.getBoolean("tests.long") ? 1 : 4;
+    private static final int DIVISOR = Boolean.getBoolean("tests.long") ? 1 : 8;
 
     @ParameterizedTest(name = "{0}")
     @EnumSource

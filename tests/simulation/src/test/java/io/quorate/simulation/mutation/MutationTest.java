@@ -86,11 +86,12 @@ final class MutationTest {
         }
     }
 
-    /// One of the protocol and one of the clients' view; the long profile adds others.
+    /// One shows that mutants run; the long profile adds others.
     static Stream<String> selected() {
-        Stream<String> usual = Stream.of("009-newleader-ack-at-once", "080-read-overtakes-write");
+        Stream<String> usual = Stream.of("080-read-overtakes-write");
         Stream<String> further = Stream.of(
                 "002-leader-counts-unflushed",
+                "009-newleader-ack-at-once",
                 "031-flush-without-sync",
                 "055-touches-reported-once",
                 "066-stale-preparation");

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.simulation.NotQuick;
 import io.quorate.simulation.SimulateMain;
 import io.quorate.simulation.report.Runs;
-import io.quorate.simulation.report.Violations;
+import io.quorate.simulation.report.SeedSearch;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.Set;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -18,7 +17,7 @@ import picocli.CommandLine;
 /// Runs the recipes with faults, and asserts that the runs reach the situations that the checks are made for.
 final class RecipeRunsTest {
     /// A few dozen seeds may miss these.
-    private static final Set<Situation> RARE = EnumSet.of(
+    private static final EnumSet<Situation> RARE = EnumSet.of(
             Situation.LEASE_GRANTED_WHILE_FORMER_HOLDER_IS_PAUSED,
             Situation.LEASE_LOST_WITH_ITS_ZNODE,
             Situation.GUARDED_WRITE_COMMITTED_TWICE,
@@ -27,23 +26,20 @@ final class RecipeRunsTest {
 
     private final StringWriter out = new StringWriter();
 
-    private static Runs<RecipeRun> passed(long seeds) throws InterruptedException {
-        return Violations.assertPass(RecipeRun::of, 1, seeds, RecipeRun::failureReport);
-    }
+    private final SeedSearch<RecipeRun> seeds = new SeedSearch<>(RecipeRun::of, RecipeRun::failureReport);
 
     @Test
     @NotQuick
     void recipesKeepTheirPromises() throws InterruptedException {
-        Runs<RecipeRun> runs = passed(40);
-
-        assertThat(Arrays.stream(Situation.values()).filter(situation -> runs.count(situation.text()) == 0))
-                .isSubsetOf(RARE);
+        List<String> common =
+                EnumSet.complementOf(RARE).stream().map(Situation::text).toList();
+        seeds.cover(10, 40, common);
     }
 
     @Test
     @Tag("long")
     void recipesKeepTheirPromisesInEverySituation() throws InterruptedException {
-        Runs<RecipeRun> runs = passed(10_000);
+        Runs<RecipeRun> runs = seeds.pass(1, 10_000);
 
         assertThat(Situation.values())
                 .filteredOn(situation -> runs.count(situation.text()) < 20)

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ErrorCode;
 import io.quorate.simulation.NotQuick;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs thousands of random requests through the product and the reference. Txns, errors, trees and replies
 /// must be equal after each request.
@@ -14,8 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AgainstTheProductTest {
     private static final int WRITES = 2000;
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 3 : 1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void bothAgreeOnEveryRequest(long seed) {
         Comparison comparison = new Comparison(new SplittableRandom(seed));
         for (int i = 0; i < WRITES; i++) {

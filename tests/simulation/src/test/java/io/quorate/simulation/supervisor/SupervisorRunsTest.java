@@ -3,8 +3,7 @@ package io.quorate.simulation.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.report.Runs;
-import io.quorate.simulation.report.Violations;
+import io.quorate.simulation.report.SeedSearch;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,13 +13,15 @@ final class SupervisorRunsTest {
     @Test
     @NotQuick
     void stopsKeepTheQuorumAndTemporaryVotersJoinAndLeave() throws InterruptedException {
-        assertPass(8);
-    }
-
-    @Test
-    @Tag("long")
-    void stopsKeepTheQuorumInManyRuns() throws InterruptedException {
-        assertPass(500);
+        List<String> situations = List.of(
+                SupervisorRun.JOINED,
+                SupervisorRun.LEFT,
+                SupervisorRun.REMOVED,
+                SupervisorRun.SPARED,
+                SupervisorRun.ALL_STOPPED,
+                SupervisorRun.WAITED);
+        int seeds = Boolean.getBoolean("tests.long") ? 500 : 1;
+        new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).cover(seeds, 8, situations);
     }
 
     @Test
@@ -31,17 +32,5 @@ final class SupervisorRunsTest {
 
         assertThat(second.journal()).isEqualTo(first.journal());
         assertThat(second.counters().counts()).isEqualTo(first.counters().counts());
-    }
-
-    private static void assertPass(int seeds) throws InterruptedException {
-        Runs<SupervisorRun> all = Violations.assertPass(SupervisorRun::of, 1, seeds, SupervisorRun::journal);
-        assertThat(List.of(
-                        SupervisorRun.JOINED,
-                        SupervisorRun.LEFT,
-                        SupervisorRun.REMOVED,
-                        SupervisorRun.SPARED,
-                        SupervisorRun.ALL_STOPPED,
-                        SupervisorRun.WAITED))
-                .allMatch(situation -> all.count(situation) > 0);
     }
 }

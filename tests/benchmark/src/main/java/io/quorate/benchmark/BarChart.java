@@ -1,12 +1,8 @@
 package io.quorate.benchmark;
 
 import io.quorate.benchmark.ensemble.ServerUnderTest;
-import io.quorate.benchmark.workload.Quantity;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
 
 /// Draws operations per second as a bar chart, with one bar per server and workload.
 final class BarChart {
@@ -30,11 +26,10 @@ final class BarChart {
 
     /// @return an empty string if none of its workloads was measured
     static String svg(Summary summary) {
-        var bars = new ArrayList<Bars>();
-        for (Overview.Line line : Overview.PIPELINED) {
-            Optional<Summary.Row> row = summary.find(line.workload(), Quantity.OPERATIONS);
-            row.ifPresent(found -> bars.add(new Bars(line.text(), found)));
-        }
+        List<Bars> bars = Overview.PIPELINED.stream()
+                .map(line -> new Bars(line.text(), summary.row(line.workload(), line.quantity())))
+                .filter(one -> !one.row().isEmpty())
+                .toList();
         List<String> candidates = summary.candidates().stream()
                 .filter(name -> !name.equals(ServerUnderTest.Floor.NAME))
                 .toList();
@@ -43,9 +38,9 @@ final class BarChart {
 
     private String draw(List<Bars> bars) {
         double max = bars.stream()
-                .flatMap(one -> candidates.stream().map(one.row().cells()::get))
-                .filter(Objects::nonNull)
-                .mapToDouble(cell -> cell.value().median())
+                .flatMap(one -> candidates.stream().map(one.row()::value))
+                .mapToDouble(Spread::median)
+                .filter(Double::isFinite)
                 .max()
                 .orElse(1);
         int rowHeight = candidates.size() * BAR + GAP;
@@ -61,9 +56,8 @@ final class BarChart {
         for (Bars one : bars) {
             text(LABEL_WIDTH - 10, top + (candidates.size() * BAR + FONT) / 2 - 2, "end", one.text());
             for (int i = 0; i < candidates.size(); i++) {
-                Summary.Cell cell = one.row().cells().get(candidates.get(i));
-                if (cell != null) {
-                    double value = cell.value().median();
+                double value = one.row().value(candidates.get(i)).median();
+                if (Double.isFinite(value)) {
                     double length = BARS_WIDTH * value / max;
                     bar(LABEL_WIDTH, top + i * BAR, length, i);
                     text(LABEL_WIDTH + (int) length + 6, top + (i + 1) * BAR - 4, "start", Summary.number(value));

@@ -4,16 +4,14 @@ import io.quorate.benchmark.ensemble.Installation;
 import io.quorate.benchmark.ensemble.ServerProcesses;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Deployment;
-import io.quorate.benchmark.workload.Workload;
-import io.quorate.benchmark.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +50,7 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     @Option(
             names = "--all",
-            description = "Runs all workloads, which takes several hours. Without --all and --only, the default run"
+            description = "Runs all workloads, which takes about an hour. Without --all and --only, the default run"
                     + " measures the figures of docs/performance.md in about 35 minutes.")
     private boolean all;
 
@@ -169,9 +167,10 @@ public final class BenchmarkMain implements Callable<Integer> {
             only = only.isEmpty() ? Variants.AFFECTED_WORKLOADS : only;
         }
         try {
-            List<Workload> workloads = workloads();
+            List<Step> chosen = chosen();
             if (list) {
-                workloads.forEach(workload -> System.out.printf("%-28s %s%n", workload.name(), workload.description()));
+                chosen.forEach(step -> System.out.printf(
+                        "%-34s %s%n", step.name(), step.workload().description()));
                 return CommandLine.ExitCode.OK;
             }
             RunResult other = earlier == null ? null : read("--earlier", earlier);
@@ -179,7 +178,7 @@ public final class BenchmarkMain implements Callable<Integer> {
                 return writePagesFromFiles(other);
             }
             checkPorts();
-            List<Step> steps = steps(workloads);
+            List<Step> steps = paced(chosen);
             return run(steps, etcd(steps), other) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
         } catch (InvalidOption e) {
             System.err.println(e.getMessage());
@@ -187,36 +186,29 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
     }
 
-    private List<Workload> workloads() throws InvalidOption {
-        List<Workload> known = Workloads.all();
+    private List<Step> chosen() throws InvalidOption {
         if (only.isEmpty()) {
-            return known;
+            return Steps.ALL;
         }
         if (all) {
             throw new InvalidOption("--all contradicts --only; use one of them.");
         }
-        var chosen = new LinkedHashSet<Workload>();
+        var chosen = new HashSet<Step>();
         for (String name : only) {
-            List<Workload> named = known.stream()
-                    .filter(workload -> workload.name().equals(name))
-                    .toList();
-            List<Workload> prefixed = known.stream()
-                    .filter(workload -> workload.name().startsWith(name))
-                    .toList();
-            if (named.isEmpty() && prefixed.isEmpty()) {
+            if (Steps.matching(name).isEmpty()) {
                 throw new InvalidOption("No workload is called '" + name + "'; see --list.");
             }
-            chosen.addAll(named.isEmpty() ? prefixed : named);
+            chosen.addAll(Steps.matching(name));
         }
         // Keeps the order of the full list, in which workloads that share servers are adjacent.
-        return known.stream().filter(chosen::contains).toList();
+        return Steps.ALL.stream().filter(chosen::contains).toList();
     }
 
     private boolean isDefaultRun() {
         return !all && only.isEmpty();
     }
 
-    private List<Step> steps(List<Workload> chosen) throws InvalidOption {
+    private List<Step> paced(List<Step> chosen) throws InvalidOption {
         checkRange("--seconds", seconds, 1, 60);
         checkRange("--rounds", rounds, 1, 50);
         checkRange("--warmup", warmUpSeconds, 1, 60);
@@ -265,10 +257,11 @@ public final class BenchmarkMain implements Callable<Integer> {
             throw new InvalidOption(
                     "--etcd: " + etcdProgram + " is not a program; expected a file such as /usr/bin/etcd.");
         }
+        var anyEtcd = new ServerUnderTest.Etcd(Path.of(ServerUnderTest.Etcd.NAME));
         // etcd has none of the settings of a variant.
         if (!against.contains(ServerUnderTest.Etcd.NAME)
                 || !variants.isEmpty()
-                || steps.stream().map(Step::workload).noneMatch(Workload::supportsEtcd)) {
+                || steps.stream().map(Step::workload).noneMatch(workload -> workload.supports(anyEtcd))) {
             return Optional.empty();
         }
         Optional<ServerUnderTest.Etcd> found = etcdProgram == null
@@ -325,7 +318,7 @@ public final class BenchmarkMain implements Callable<Integer> {
             var run = new Run(deployments, System.err);
             Supplier<RunResult> result = () -> {
                 Map<String, String> versions = versions(deployments);
-                Summary summary = Summary.of(List.copyOf(versions.keySet()), run.samples());
+                var summary = new Summary(List.copyOf(versions.keySet()), run.samples());
                 return new RunResult(started, conditions.withVersions(versions), summary, run.reports());
             };
             for (Step step : steps) {
@@ -334,11 +327,11 @@ public final class BenchmarkMain implements Callable<Integer> {
                     // Ctrl-C has killed the servers. The file keeps the steps before this one.
                     return false;
                 }
-                saveSoFar(result.get(), run.samples());
+                saveSoFar(result.get());
             }
             // Removes the servers' data first: it may have filled the disk that the results go to.
             deployments.forEach(Deployment::discard);
-            boolean ok = !run.samples().isEmpty() && report(result.get(), run.samples(), other);
+            boolean ok = !run.samples().isEmpty() && report(result.get(), other);
             List<String> failed = run.reports().stream()
                     .filter(step -> !step.failed().isEmpty())
                     .map(StepReport::workload)
@@ -350,10 +343,10 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
     }
 
-    private void saveSoFar(RunResult result, List<Sample> samples) {
+    private void saveSoFar(RunResult result) {
         try {
-            if (!samples.isEmpty()) {
-                ResultFile.write(results, result, samples);
+            if (!result.summary().samples().isEmpty()) {
+                ResultFile.write(results, result);
             }
         } catch (IOException e) {
             System.err.println("Cannot write the results so far to " + results + "; the run goes on: " + e);
@@ -389,11 +382,10 @@ public final class BenchmarkMain implements Callable<Integer> {
         return plain;
     }
 
-    private boolean report(RunResult result, List<Sample> samples, @Nullable RunResult other) throws IOException {
+    private boolean report(RunResult result, @Nullable RunResult other) throws IOException {
         Summary summary = result.summary();
-        Path file = ResultFile.write(results, result, samples);
-        String tables =
-                variants.isEmpty() ? summary.text() : new CostPage(samples, summary.candidates(), variants).tables();
+        Path file = ResultFile.write(results, result);
+        String tables = variants.isEmpty() ? summary.text() : CostPage.tables(summary, variants);
         Path written = variants.isEmpty()
                 ? Page.write(pages(), List.of(result), other)
                 : CostPage.write(pages(), result.conditions(), tables);
@@ -405,7 +397,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         System.out.println(
                 "Figures are medians of the rounds; ratios also show minimum and maximum. CPU time is the sum"
                         + " of all servers. All samples: " + file + "; report: " + written);
-        long wrong = samples.stream()
+        long wrong = summary.samples().stream()
                 .filter(sample -> !sample.outcome().errors().isEmpty())
                 .count();
         if (wrong > 0) {

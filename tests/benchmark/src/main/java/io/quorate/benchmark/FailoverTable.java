@@ -1,18 +1,21 @@
 package io.quorate.benchmark;
 
+import io.quorate.benchmark.ensemble.Fault;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
-import io.quorate.benchmark.workload.Goal;
 import io.quorate.benchmark.workload.LeaderFault;
 import io.quorate.benchmark.workload.Quantity;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
 /// The section of `performance.md` on changes of leader, with one row for each fault and server.
 final class FailoverTable {
-    private static final List<Quantity> COLUMNS =
-            List.of(Quantity.CUT_OFF, Quantity.FAILED_WRITES, Quantity.LONGEST_WRITE);
+    private record Line(Summary summary, String workload, String server) {
+        String medianAndWorst(Quantity quantity) {
+            Spread spread = summary.row(workload, quantity).value(server);
+            return String.format(Locale.ROOT, "%,.0f (%,.0f)", spread.median(), spread.max());
+        }
+    }
 
     private FailoverTable() {}
 
@@ -20,17 +23,21 @@ final class FailoverTable {
     ///
     /// @param origin returns the footnote, given the names of the workloads
     static String of(Summary summary, Function<List<String>, String> origin) {
-        var lines = new StringBuilder();
-        var measured = new ArrayList<String>();
-        for (LeaderFault workload : LeaderFault.all()) {
-            List<Summary.Row> rows = COLUMNS.stream()
-                    .flatMap(quantity -> summary.find(workload.name(), quantity).stream())
-                    .toList();
-            if (rows.size() == COLUMNS.size()) {
-                measured.add(workload.name());
-                lines.append(lines(workload, rows));
+        var table = new Table<Line>("the leader");
+        table.column("server", line -> Summary.displayName(line.server));
+        table.number("clients cut off", line -> line.medianAndWorst(Quantity.CUT_OFF));
+        table.number("writes failed", line -> line.medianAndWorst(Quantity.FAILED_WRITES));
+        table.number("longest write, ms", line -> line.medianAndWorst(Quantity.LONGEST_WRITE));
+        for (Step step : Steps.ALL) {
+            if (step.workload() instanceof LeaderFault(Fault fault)) {
+                Summary.Row row = summary.row(step.name(), Quantity.LONGEST_WRITE);
+                for (String server : row.rounds().keySet()) {
+                    table.add(
+                            server.equals(summary.first()) ? fault.event : "", new Line(summary, step.name(), server));
+                }
             }
         }
+        List<String> measured = table.rows().stream().map(Line::workload).toList();
         if (measured.isEmpty()) {
             return "";
         }
@@ -46,42 +53,7 @@ final class FailoverTable {
                 All servers and the clients share the processors, and each round begins seconds after a server has restarted.
                 See [the method](benchmark.md#a-change-of-leader).
 
-                | the leader | server | clients cut off | writes failed | longest write, ms | goal |
-                | --- | --- | ---: | ---: | ---: | --- |
-                %s%s""".formatted(LeaderFault.CLIENTS, LeaderFault.IN_FLIGHT, etcd, lines, origin.apply(measured));
-    }
-
-    /// The first line names the fault, and has the goals, which are those of the first server.
-    private static String lines(LeaderFault workload, List<Summary.Row> rows) {
-        var lines = new StringBuilder();
-        for (String candidate : rows.getFirst().cells().keySet()) {
-            boolean first = lines.isEmpty();
-            var cells = new ArrayList<>(List.of(first ? workload.event() : "", Summary.displayName(candidate)));
-            for (Summary.Row row : rows) {
-                Summary.Cell cell = row.cells().get(candidate);
-                cells.add(cell == null ? "" : medianAndWorst(cell.value()));
-            }
-            cells.add(first ? goals(rows) : "");
-            lines.append("| ").append(String.join(" | ", cells)).append(" |\n");
-        }
-        return lines.toString();
-    }
-
-    private static String medianAndWorst(Spread spread) {
-        return whole(spread.median()) + " (" + whole(spread.max()) + ")";
-    }
-
-    private static String goals(List<Summary.Row> rows) {
-        var values = new ArrayList<String>();
-        for (Summary.Row row : rows) {
-            Goal goal = row.goal();
-            values.add(goal == null ? "-" : whole(goal.value()));
-        }
-        boolean met = rows.stream().allMatch(row -> row.meetsGoal().orElse(true));
-        return String.join(" / ", values) + (met ? " met" : " missed");
-    }
-
-    private static String whole(double value) {
-        return String.format(Locale.ROOT, "%,.0f", value);
+                %s%s""".formatted(
+                        LeaderFault.CLIENTS, LeaderFault.IN_FLIGHT, etcd, table.markdown(), origin.apply(measured));
     }
 }

@@ -4,7 +4,6 @@ import static io.quorate.benchmark.workload.Quantity.CLIENTS_CPU;
 import static io.quorate.benchmark.workload.Quantity.CLIENT_CPU;
 import static io.quorate.benchmark.workload.Quantity.CPU;
 import static io.quorate.benchmark.workload.Quantity.MAX;
-import static io.quorate.benchmark.workload.Quantity.NEEDED;
 import static io.quorate.benchmark.workload.Quantity.OPERATIONS;
 import static io.quorate.benchmark.workload.Quantity.P50;
 import static io.quorate.benchmark.workload.Quantity.P999;
@@ -15,13 +14,12 @@ import static io.quorate.benchmark.workload.Quantity.TIME;
 
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Quantity;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The headline and the sections of `performance.md`, which has the figures of the {@link DefaultRun}. Rows that were
+/// The headline and the sections of `performance.md`, which has the figures of the default run. Rows that were
 /// not measured are omitted.
 final class Overview {
     /// @param workload as `--only` names it
@@ -62,12 +60,10 @@ final class Overview {
             new Line("registry: until all views are right, ms", "recipe-registry-small", TIME),
             new Line("registry: CPU time of the servers, ms", "recipe-registry-small", CPU),
             new Line("registry: CPU time of the clients, ms", "recipe-registry-small", CLIENTS_CPU),
-            new Line("registry: sent to the clients, MB", "recipe-registry-small", SENT),
-            new Line("registry: the events and the new instances' data alone, MB", "recipe-registry-small", NEEDED));
+            new Line("registry: sent to the clients, MB", "recipe-registry-small", SENT));
 
     private static final List<Line> MEMORY = List.of(
             new Line("just started", "memory-empty", RESIDENT),
-            new Line("under load: 5,000 writes/s", "memory-busy", RESIDENT),
             new Line("under load: right after 500,000 writes at full speed", "memory-burst", RESIDENT),
             new Line("three servers with 10,000 sessions", "ensemble-memory-sessions", RESIDENT),
             new Line("a million znodes", "memory-filled-1000000", RESIDENT));
@@ -104,7 +100,7 @@ final class Overview {
     /// A paragraph on three servers. Empty if they were not measured beside another server than the floor.
     String headline() {
         var text = new StringBuilder();
-        for (String other : summary.candidates().subList(1, summary.candidates().size())) {
+        for (String other : summary.others()) {
             List<String> ratios = Stream.of(
                             ratio(WRITES, OPERATIONS, other),
                             ratio(CREATES, OPERATIONS, other),
@@ -119,7 +115,7 @@ final class Overview {
                         %s times as many creates and %s times as many reads. A write takes %s of its CPU time.
 
                         """.formatted(
-                                Summary.displayName(summary.candidates().getFirst()),
+                                Summary.displayName(summary.first()),
                                 ratios.get(0),
                                 (Summary.displayName(other) + " " + version).strip(),
                                 ratios.get(1),
@@ -131,9 +127,9 @@ final class Overview {
     }
 
     private Optional<String> ratio(String workload, Quantity quantity, String other) {
-        return summary.find(workload, quantity)
-                .map(row -> row.cells().get(other))
-                .map(cell -> Summary.number(cell.ratio().median()));
+        double median =
+                summary.row(workload, quantity).ratio(summary.first(), other).median();
+        return Optional.of(median).filter(Double::isFinite).map(Summary::number);
     }
 
     String sections() {
@@ -144,9 +140,7 @@ final class Overview {
                         servers. One client sends one request at a time, to the leader. CPU time is that of all servers together.
 
                         The floor is a [minimal server](benchmark.md#who-is-compared) that only flushes and replies: it shows what this machine
-                        allows. A goal is a ratio to ZooKeeper. If the floor misses it too, the goal is "beyond the floor", with the floor's
-                        ratio to ZooKeeper in brackets; then the aim is to come within a quarter of the floor.
-                        The floor is no limit for mixed loads. etcd does [other work](benchmark.md#etcd) than ZooKeeper for the same request.
+                        allows. It is no limit for mixed loads. etcd does [other work](benchmark.md#etcd) than ZooKeeper for the same request.
                         """,
                         table("operations per second", THROUGHPUT),
                         table("CPU time per operation, µs", with(SERVER_CPU, THROUGHPUT)))
@@ -196,14 +190,14 @@ final class Overview {
     }
 
     private String table(String corner, List<Line> lines) {
-        var table = new Table(summary.candidates(), null);
-        var measured = new ArrayList<String>();
+        Table<Summary.Row> table = summary.comparison(corner, null);
         for (Line line : lines) {
-            summary.find(line.workload(), line.quantity()).ifPresent(row -> {
+            Summary.Row row = summary.row(line.workload(), line.quantity());
+            if (!row.isEmpty()) {
                 table.add(line.text(), row);
-                measured.add(line.workload());
-            });
+            }
         }
-        return table.isEmpty() ? "" : "\n" + table.text(corner) + origin.apply(measured);
+        List<String> measured = table.rows().stream().map(Summary.Row::workload).toList();
+        return measured.isEmpty() ? "" : "\n" + table.markdown() + origin.apply(measured);
     }
 }

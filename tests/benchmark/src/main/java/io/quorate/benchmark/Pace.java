@@ -2,8 +2,6 @@ package io.quorate.benchmark;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.quorate.benchmark.workload.Workload;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,37 +10,35 @@ record Pace(
         @Nullable Integer rounds,
         @Nullable Integer seconds,
         @Nullable Integer warmUpSeconds) {
-    private static final int ROUNDS = 5;
-    private static final int SECONDS = 2;
-    private static final int WARM_UP_SECONDS = 8;
 
     /// With the defaults for workloads that the user has chosen.
     Pace withDefaults() {
         return new Pace(
-                requireNonNullElse(rounds, ROUNDS),
-                requireNonNullElse(seconds, SECONDS),
-                requireNonNullElse(warmUpSeconds, WARM_UP_SECONDS));
+                requireNonNullElse(rounds, Step.DEFAULT_ROUNDS),
+                requireNonNullElse(seconds, Step.DEFAULT_SECONDS),
+                requireNonNullElse(warmUpSeconds, Step.DEFAULT_WARM_UP_SECONDS));
     }
 
-    /// The steps of the {@link DefaultRun}, with the given values in place of their own.
     List<Step> defaultRun() {
-        return DefaultRun.steps().stream()
-                .map(step -> new Step(
-                        step.workload(),
-                        requireNonNullElse(rounds, step.rounds()),
-                        seconds == null ? step.measured() : Duration.ofSeconds(seconds),
-                        warmUpSeconds == null ? step.warmUp() : Duration.ofSeconds(warmUpSeconds)))
+        return Steps.DEFAULT_RUN.stream()
+                .map(step -> applyTo(step, Integer.MAX_VALUE))
                 .toList();
     }
 
-    List<Step> steps(List<Workload> chosen) {
+    List<Step> steps(List<Step> chosen) {
         return chosen.stream()
-                .map(workload -> new Step(
-                        workload,
-                        Math.min(requireNonNullElse(rounds, ROUNDS), workload.maxRounds()),
-                        Duration.ofSeconds(requireNonNullElse(seconds, SECONDS)),
-                        Duration.ofSeconds(requireNonNullElse(warmUpSeconds, WARM_UP_SECONDS))))
+                .map(step -> withDefaults().applyTo(step, step.workload().maxRounds()))
                 .toList();
+    }
+
+    /// The step with the given values in place of its own.
+    private Step applyTo(Step step, int maxRounds) {
+        return new Step(
+                step.name(),
+                Math.min(requireNonNullElse(rounds, step.rounds()), maxRounds),
+                requireNonNullElse(seconds, step.seconds()),
+                requireNonNullElse(warmUpSeconds, step.warmUpSeconds()),
+                step.workload());
     }
 
     /// The given values as options, each after a blank.

@@ -21,7 +21,7 @@ final class Page {
 
     private Page(List<RunResult> runs, @Nullable RunResult earlier) {
         this.runs = runs;
-        this.summary = RunResult.merged(runs);
+        this.summary = Summary.merged(runs);
         this.earlier = earlier;
     }
 
@@ -67,7 +67,8 @@ final class Page {
                     .append("of ")
                     .append(run.started());
             // Later runs add or replace workloads, so only they list theirs.
-            text.append(i == 0 ? "" : ": " + String.join(", ", run.workloads())).append('\n');
+            text.append(i == 0 ? "" : ": " + String.join(", ", run.summary().workloads()))
+                    .append('\n');
             text.append(run.text()).append("```\n");
         }
         return text.toString();
@@ -88,7 +89,7 @@ final class Page {
 
     private int lastRunOf(String workload) {
         return IntStream.range(0, runs.size())
-                .filter(index -> runs.get(index).workloads().contains(workload))
+                .filter(index -> runs.get(index).summary().workloads().contains(workload))
                 .max()
                 .orElseThrow();
     }
@@ -100,25 +101,26 @@ final class Page {
                 Medians of the rounds; ratios with the smallest and the largest round in brackets. The main figures are in
                 [performance.md](../../docs/performance.md), the method in [benchmark.md](../../docs/benchmark.md).
 
-                `set`, `get` and `create` work with 100 bytes of data unless the name has a size; `children` lists 1,000 names; `multi`
-                is ten `setData`; `ephemeral` creates and deletes; `lock` is the lock recipe with five clients for each lock. The floor is
-                a minimal server that only replies. A goal is a ratio to ZooKeeper, or an absolute limit, that the project aims at.
+                `set`, `get` and `create` work with 100 bytes of data unless the name has a size. The floor is a minimal server that only
+                replies.
                 """).append(conditions());
         for (Quantity quantity : Quantity.values()) {
-            var table = new Table(summary.candidates(), earlier);
-            summary.rows().stream()
-                    .filter(row -> row.quantity() == quantity && (quantity.isCount() || hasNonZeroValue(row)))
-                    .forEach(row -> table.add(row.workload().description(), row));
-            if (!table.isEmpty()) {
-                text.append("\n## ").append(quantity.heading()).append("\n\n").append(table.text("work"));
+            Table<Summary.Row> table = summary.comparison("work", earlier == null ? null : earlier.summary());
+            for (Step step : Steps.ALL) {
+                Summary.Row row = summary.row(step.name(), quantity);
+                if (hasFigures(row)) {
+                    table.add(step.workload().description(), row);
+                }
+            }
+            if (!table.rows().isEmpty()) {
+                text.append("\n## ").append(quantity.heading()).append("\n\n").append(table.markdown());
             }
         }
         return text.toString();
     }
 
-    /// Rows of zeros, such as the flushes of reads, are omitted.
-    private static boolean hasNonZeroValue(Summary.Row row) {
-        return row.cells().values().stream()
-                .anyMatch(cell -> !Summary.number(cell.value().median()).equals(Summary.number(0)));
+    /// Rows of zeros, such as the flushes of reads, are omitted, unless they are counts.
+    private static boolean hasFigures(Summary.Row row) {
+        return !row.rounds().keySet().stream().map(row::medianText).allMatch(Summary.number(0)::equals);
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.benchmark;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Quantity;
-import io.quorate.benchmark.workload.Workload;
-import io.quorate.benchmark.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +15,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,8 +24,10 @@ import java.util.stream.Stream;
 
 /// Writes and reads the JSON file of a run, which has every sample and the summary.
 final class ResultFile {
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -37,13 +38,16 @@ final class ResultFile {
     /// Replaces the file atomically, so that a run can write it after each step and be interrupted at any time.
     ///
     /// @return the file that was written
-    static Path write(Path directory, RunResult run, List<Sample> samples) throws IOException {
+    static Path write(Path directory, RunResult run) throws IOException {
         var json = new LinkedHashMap<String, Object>();
         json.put("started", run.started());
         json.put("circumstances", run.conditions());
         json.put("steps", run.steps());
-        json.put("samples", samples.stream().map(ResultFile::sample).toList());
-        json.put("summary", run.summary().rows().stream().map(ResultFile::row).toList());
+        Summary summary = run.summary();
+        json.put("samples", summary.samples().stream().map(ResultFile::sample).toList());
+        Stream<Summary.Row> rows =
+                summary.workloads().stream().map(summary::rows).flatMap(List::stream);
+        json.put("summary", rows.map(row -> row(row, summary.first())).toList());
         String name = NAME.format(Instant.parse(run.started())) + ".json";
         Path written = Files.createDirectories(directory).resolve(name + ".tmp");
         Files.write(written, JSON.writeValueAsBytes(json));
@@ -60,72 +64,63 @@ final class ResultFile {
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is not a result file of the benchmark", e);
         }
-        var workloads = new HashMap<String, Workload>();
-        Workloads.all().forEach(workload -> workloads.put(workload.name(), workload));
-        var quantities = new HashMap<String, Quantity>();
-        Stream.of(Quantity.values()).forEach(quantity -> quantities.put(quantity.toString(), quantity));
-        var candidates = new LinkedHashSet<String>();
-        var rows = new ArrayList<Summary.Row>();
-        for (JsonNode row : json.path("summary")) {
-            Workload workload = workloads.get(row.path("workload").asText());
-            Quantity quantity = quantities.get(row.path("quantity").asText());
-            if (workload != null && quantity != null) {
-                Map<String, Summary.Cell> cells = cells(row);
-                candidates.addAll(cells.keySet());
-                rows.add(new Summary.Row(
-                        workload, quantity, cells, workload.goals().get(quantity)));
-            }
-        }
-        if (rows.isEmpty()) {
+        List<String> known = Steps.ALL.stream().map(Step::name).toList();
+        List<Sample> samples = json.path("samples")
+                .valueStream()
+                .map(ResultFile::readSample)
+                .filter(sample -> known.contains(sample.workload()))
+                .toList();
+        // The samples have the servers in the order of their turns, the summary in that of the comparison.
+        List<String> candidates = json.path("summary")
+                .valueStream()
+                .flatMap(JsonNode::propertyStream)
+                .filter(field -> field.getKey().startsWith(RATIO))
+                .map(field -> field.getKey().substring(RATIO.length()))
+                .distinct()
+                .toList();
+        var summary = new Summary(candidates, samples);
+        if (summary.candidates().isEmpty() || !json.has("circumstances")) {
             throw new IOException(file + " is not a result file of the benchmark");
         }
-        var summary = new Summary(List.copyOf(candidates), rows);
+        RunConditions conditions = JSON.treeToValue(json.path("circumstances"), RunConditions.class);
         var steps = new ArrayList<StepReport>();
         for (JsonNode step : json.path("steps")) {
             steps.add(JSON.treeToValue(step, StepReport.class));
         }
-        return new RunResult(
-                json.path("started").asText(), RunConditions.of(json.path("circumstances")), summary, steps);
+        return new RunResult(json.path("started").asText(), conditions, summary, steps);
     }
 
-    private static Map<String, Summary.Cell> cells(JsonNode row) {
-        var cells = new LinkedHashMap<String, Summary.Cell>();
-        for (Map.Entry<String, JsonNode> field : row.properties()) {
-            if (field.getKey().startsWith(RATIO)) {
-                String candidate = field.getKey().substring(RATIO.length());
-                cells.put(candidate, new Summary.Cell(spread(row.path(candidate)), spread(field.getValue())));
-            }
-        }
-        return cells;
-    }
-
-    private static Spread spread(JsonNode json) {
-        return new Spread(number(json.path("min")), number(json.path("median")), number(json.path("max")));
-    }
-
-    /// JSON has no numbers for NaN and infinity.
-    private static double number(JsonNode json) {
-        return json.isNumber() ? json.asDouble() : Double.NaN;
+    private static Sample readSample(JsonNode json) {
+        var figures = new EnumMap<Quantity, Double>(Quantity.class);
+        Stream.of(Quantity.values())
+                .filter(quantity -> json.has(quantity.toString()))
+                .forEach(quantity ->
+                        figures.put(quantity, json.path(quantity.toString()).asDouble()));
+        return new Sample(
+                json.path("candidate").asText(),
+                json.path("workload").asText(),
+                json.path("round").asInt(),
+                new Outcome(figures, Map.of()));
     }
 
     private static Map<String, Object> sample(Sample sample) {
         var json = new LinkedHashMap<String, Object>();
         json.put("candidate", sample.candidate());
-        json.put("workload", sample.workload().name());
+        json.put("workload", sample.workload());
         json.put("round", sample.round());
         json.put("errors", sample.outcome().errors());
         sample.outcome().figures().forEach((quantity, value) -> json.put(quantity.toString(), value));
         return json;
     }
 
-    private static Map<String, Object> row(Summary.Row row) {
+    private static Map<String, Object> row(Summary.Row row, String first) {
         var json = new LinkedHashMap<String, Object>();
-        json.put("workload", row.workload().name());
+        json.put("workload", row.workload());
         json.put("quantity", row.quantity().toString());
-        row.cells().forEach((candidate, cell) -> {
-            json.put(candidate, cell.value());
-            json.put(RATIO + candidate, cell.ratio());
-        });
+        for (String candidate : row.rounds().keySet()) {
+            json.put(candidate, row.value(candidate));
+            json.put(RATIO + candidate, row.ratio(first, candidate));
+        }
         return json;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Deployment;
 import io.quorate.benchmark.workload.Outcome;
@@ -17,7 +16,7 @@ import java.util.List;
 /// finds the disk and the CPU as the same predecessor left them.
 final class Run {
     /// The floor is a few loops, which the JVM compiles at once.
-    private static final Duration MAX_FLOOR_WARM_UP = Duration.ofSeconds(2);
+    private static final int MAX_FLOOR_WARM_UP_SECONDS = 2;
 
     private final List<Deployment> deployments;
     private final PrintStream progress;
@@ -42,7 +41,7 @@ final class Run {
     /// to compare, and the whole step is left out.
     void measure(Step step) {
         Workload workload = step.workload();
-        progress.println(workload.name() + ": " + workload.description());
+        progress.println(step.name() + ": " + workload.description());
         long begin = System.nanoTime();
         var measured = new ArrayList<Sample>();
         var failed = new ArrayList<String>();
@@ -71,13 +70,7 @@ final class Run {
                 .toList();
         long elapsed = Math.round((System.nanoTime() - begin) / 1e9);
         reports.add(new StepReport(
-                workload.name(),
-                step.rounds(),
-                step.measured().toSeconds(),
-                step.warmUp().toSeconds(),
-                elapsed,
-                failed,
-                wrong));
+                step.name(), step.rounds(), step.seconds(), step.warmUpSeconds(), elapsed, failed, wrong));
         long total = reports.stream().mapToLong(StepReport::elapsedSeconds).sum();
         progress.printf("  took %d s; %d min %d s so far%n", elapsed, total / 60, total % 60);
     }
@@ -85,10 +78,9 @@ final class Run {
     private List<Deployment> participants(Workload workload) {
         var participants = new ArrayList<Deployment>();
         for (Deployment deployment : deployments) {
-            boolean isEtcd = deployment.candidate() instanceof ServerUnderTest.Etcd;
-            if (isEtcd ? workload.supportsEtcd() : workload.supports(deployment.candidate())) {
+            if (workload.supports(deployment.candidate())) {
                 participants.add(deployment);
-            } else if (isEtcd) {
+            } else if (deployment.candidate() instanceof ServerUnderTest.Etcd) {
                 // Otherwise it would run beside all later workloads.
                 deployment.discard();
             }
@@ -101,20 +93,17 @@ final class Run {
         try {
             if (round == 0) {
                 boolean isFloor = deployment.candidate() instanceof ServerUnderTest.Floor;
-                Duration warmUp = isFloor ? Collections.min(List.of(step.warmUp(), MAX_FLOOR_WARM_UP)) : step.warmUp();
-                step.workload().warmUp(deployment, warmUp);
+                int seconds = Math.min(step.warmUpSeconds(), isFloor ? MAX_FLOOR_WARM_UP_SECONDS : Integer.MAX_VALUE);
+                step.workload().warmUp(deployment, Duration.ofSeconds(seconds));
             } else {
-                Outcome outcome = step.workload().measure(deployment, step.measured());
-                measured.add(new Sample(deployment.candidate().name(), step.workload(), round, outcome));
+                Outcome outcome = step.workload().measure(deployment, Duration.ofSeconds(step.seconds()));
+                measured.add(new Sample(deployment.candidate().name(), step.name(), round, outcome));
                 printProgress(deployment, round, outcome);
             }
             deployment.awaitIdle();
             return true;
         } catch (IOException e) {
-            // If servers do not serve, the ensemble puts their logs into its own message.
-            if (!(e instanceof EnsembleFailure)) {
-                progress.println(deployment.logs());
-            }
+            progress.println(deployment.logs());
             progress.println("  failed: " + e.getMessage());
             return false;
         } catch (RuntimeException | AssertionError e) {

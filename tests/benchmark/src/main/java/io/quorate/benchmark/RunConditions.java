@@ -1,14 +1,13 @@
 package io.quorate.benchmark;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static java.util.Objects.requireNonNullElse;
+
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +32,14 @@ record RunConditions(
         Map<String, String> versions) {
     /// Above this share of busy processors, the machine counts as noisy.
     private static final double QUIET = 0.25;
+
+    // The files of older versions lack some fields.
+    RunConditions {
+        hardware = requireNonNullElse(hardware, "");
+        jvmOptions = requireNonNullElse(jvmOptions, List.of());
+        pace = requireNonNullElse(pace, "");
+        versions = requireNonNullElse(versions, Map.of());
+    }
 
     static RunConditions now(Path data, List<String> jvmOptions, String pace) throws IOException {
         var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -66,59 +73,25 @@ record RunConditions(
         return new RunConditions(system, processors, hardware, loadBefore, java, fileSystem, jvmOptions, pace, found);
     }
 
-    boolean noisy() {
-        return loadBefore > QUIET * processors;
-    }
-
-    boolean flushesAreFree() {
-        return fileSystem.equals("tmpfs") || fileSystem.equals("ramfs");
-    }
-
     String text() {
         var text = new StringBuilder();
         versions.forEach((candidate, version) -> text.append(
                 version.isEmpty() || candidate.equals(ServerUnderTest.Floor.NAME)
                         ? ""
                         : Summary.displayName(candidate) + ": " + version + "\n"));
-        text.append(system)
-                .append(", ")
-                .append(processors)
-                .append(" processors, ")
-                .append(java)
-                .append('\n');
+        text.append(system + ", " + processors + " processors, " + java + "\n");
         text.append(hardware.isEmpty() ? "" : hardware + "\n");
-        text.append("data on ").append(fileSystem).append("; JVM options besides those of the start scripts: ");
-        text.append(jvmOptions.isEmpty() ? "none" : String.join(" ", jvmOptions))
-                .append('\n');
+        String options = jvmOptions.isEmpty() ? "none" : String.join(" ", jvmOptions);
+        text.append("data on " + fileSystem + "; JVM options besides those of the start scripts: " + options + "\n");
         text.append(pace.isEmpty() ? "" : "measured with " + pace + "\n");
-        if (noisy()) {
+        if (loadBefore > QUIET * processors) {
             text.append(String.format(
                     "Other programs were busy when this run began (load %.1f): do not quote its numbers.%n",
                     loadBefore));
         }
-        if (flushesAreFree()) {
+        if (fileSystem.equals("tmpfs") || fileSystem.equals("ramfs")) {
             text.append("Flushes cost nothing on ").append(fileSystem).append(": writes look better than on a disk.\n");
         }
         return text.toString();
-    }
-
-    /// Reads this record from a result file. A missing field is read as empty or zero.
-    static RunConditions of(JsonNode json) {
-        var options = new ArrayList<String>();
-        json.path("jvmOptions").forEach(option -> options.add(option.asText()));
-        var versions = new LinkedHashMap<String, String>();
-        json.path("versions")
-                .properties()
-                .forEach(field -> versions.put(field.getKey(), field.getValue().asText()));
-        return new RunConditions(
-                json.path("system").asText(),
-                json.path("processors").asInt(),
-                json.path("hardware").asText(),
-                json.path("loadBefore").asDouble(),
-                json.path("java").asText(),
-                json.path("fileSystem").asText(),
-                List.copyOf(options),
-                json.path("pace").asText(),
-                versions);
     }
 }

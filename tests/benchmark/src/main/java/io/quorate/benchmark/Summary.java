@@ -1,177 +1,142 @@
 package io.quorate.benchmark;
 
 import io.quorate.benchmark.ensemble.ServerUnderTest;
-import io.quorate.benchmark.workload.Goal;
 import io.quorate.benchmark.workload.Quantity;
-import io.quorate.benchmark.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The samples of a run, with one row per workload and quantity. A row has each server's spread over the rounds, and
-/// the spread of the first server's ratio to it. Ratios are computed within a round, where the conditions were
-/// similar.
+/// The samples of a run, as one {@link Row} per workload and quantity.
 ///
-/// @param candidates the names of the servers; the first is compared with the others
-record Summary(List<String> candidates, List<Row> rows) {
-    /// @param cells one for each server that ran the workload
-    /// @param goal null if there is none
-    record Row(
-            Workload workload,
-            Quantity quantity,
-            Map<String, Cell> cells,
-            @Nullable Goal goal) {
-        /// The server's median. Empty if the server did not run the workload.
-        String medianText(String candidate) {
-            Cell cell = cells.get(candidate);
-            return cell == null ? "" : number(cell.value().median(), quantity);
+/// @param candidates the names of the servers, without those that have no samples; the first is compared with the
+///     others
+/// @param samples in the order of their rounds
+record Summary(List<String> candidates, List<Sample> samples) {
+    /// @param rounds the values of each server that has some, in the order of the candidates
+    record Row(String workload, Quantity quantity, Map<String, List<Double>> rounds) {
+        boolean isEmpty() {
+            return rounds.isEmpty();
         }
 
-        /// The first server's ratio to this server. Empty if either did not run the workload.
-        String ratioText(String candidate) {
-            Cell cell = cells.get(candidate);
-            return cell == null ? "" : spread(cell.ratio());
+        Spread value(String server) {
+            return Spread.of(rounds.getOrDefault(server, List.of()));
         }
 
-        boolean sharesWorkloadWith(Row other) {
-            return workload.name().equals(other.workload.name());
+        /// Ratios are taken within a round, where the conditions were similar. Skips rounds whose divisor is zero.
+        Spread ratio(String server, String other) {
+            List<Double> ones = rounds.getOrDefault(server, List.of());
+            List<Double> others = rounds.getOrDefault(other, List.of());
+            return Spread.of(IntStream.range(0, Math.min(ones.size(), others.size()))
+                    .mapToObj(i -> ones.get(i) / others.get(i))
+                    .filter(Double::isFinite)
+                    .toList());
         }
 
-        /// The goal and whether it was met. Empty if there is no goal, or its reference server was not measured.
-        String goalText() {
-            Optional<Boolean> met = meetsGoal();
-            if (goal == null || met.isEmpty()) {
-                return "";
-            }
-            return number(goal.value(), quantity)
-                    + (goal.baseline() == Goal.Baseline.FLOOR ? " to floor" : "")
-                    + (met.get() ? " met" : " missed");
-        }
-
-        /// Empty if there is no goal, or its reference server was not measured.
-        Optional<Boolean> meetsGoal() {
-            if (goal == null) {
-                return Optional.empty();
-            }
-            Cell cell = switch (goal.baseline()) {
-                case APACHE -> cells.get(ServerUnderTest.Apache.NAME);
-                case FLOOR -> cells.get(ServerUnderTest.Floor.NAME);
-                case ABSOLUTE -> cells.values().iterator().next();
-            };
-            if (cell == null) {
-                return Optional.empty();
-            }
-            double reached = (goal.baseline() == Goal.Baseline.ABSOLUTE ? cell.value() : cell.ratio()).median();
-            return Optional.of(quantity.moreIsBetter() ? reached >= goal.value() : reached <= goal.value());
+        /// Empty if the server did not run the workload.
+        String medianText(String server) {
+            return rounds.containsKey(server) ? number(value(server).median(), quantity) : "";
         }
     }
-
-    /// @param ratio the first server's value divided by this server's
-    record Cell(Spread value, Spread ratio) {}
 
     Summary {
-        candidates = List.copyOf(candidates);
-        rows = List.copyOf(rows);
+        candidates = candidates.stream()
+                .filter(samples.stream().map(Sample::candidate).toList()::contains)
+                .toList();
     }
 
-    /// @param order the names of the servers; those without samples are omitted
-    /// @param samples at least one, with the same rounds for all servers
-    static Summary of(List<String> order, List<Sample> samples) {
-        List<String> candidates = order.stream()
-                .filter(name ->
-                        samples.stream().anyMatch(sample -> sample.candidate().equals(name)))
+    /// If a workload occurs in several runs, the last one wins.
+    static Summary merged(List<RunResult> runs) {
+        var candidates = new LinkedHashSet<String>();
+        var samples = new ArrayList<Sample>();
+        for (RunResult run : runs) {
+            List<String> newer = run.summary().workloads();
+            samples.removeIf(sample -> newer.contains(sample.workload()));
+            samples.addAll(run.summary().samples);
+            candidates.addAll(run.summary().candidates);
+        }
+        return new Summary(List.copyOf(candidates), samples);
+    }
+
+    String first() {
+        return candidates.getFirst();
+    }
+
+    List<String> others() {
+        return candidates.subList(1, candidates.size());
+    }
+
+    /// The names of the workloads that have figures.
+    List<String> workloads() {
+        return samples.stream().map(Sample::workload).distinct().toList();
+    }
+
+    /// The row is empty if it was not measured.
+    Row row(String workload, Quantity quantity) {
+        var rounds = new LinkedHashMap<String, List<Double>>();
+        for (String server : candidates) {
+            samples.stream()
+                    .filter(sample -> sample.candidate().equals(server)
+                            && sample.workload().equals(workload))
+                    .map(sample -> sample.outcome().figure(quantity))
+                    .filter(value -> !value.isNaN())
+                    .forEach(value -> rounds.computeIfAbsent(server, _ -> new ArrayList<>())
+                            .add(value));
+        }
+        return new Row(workload, quantity, rounds);
+    }
+
+    /// The measured rows of a workload.
+    List<Row> rows(String workload) {
+        return Stream.of(Quantity.values())
+                .map(quantity -> row(workload, quantity))
+                .filter(row -> !row.isEmpty())
                 .toList();
-        var rows = new ArrayList<Row>();
-        for (Workload workload :
-                samples.stream().map(Sample::workload).distinct().toList()) {
-            for (Quantity quantity : Quantity.values()) {
-                List<Double> first = values(samples, candidates.getFirst(), workload, quantity);
-                var cells = new LinkedHashMap<String, Cell>();
-                for (String candidate : candidates) {
-                    List<Double> values = values(samples, candidate, workload, quantity);
-                    if (!values.isEmpty()) {
-                        cells.put(candidate, new Cell(Spread.of(values), Spread.of(ratios(first, values))));
-                    }
-                }
-                if (!cells.isEmpty()) {
-                    rows.add(new Row(workload, quantity, cells, workload.goals().get(quantity)));
-                }
+    }
+
+    /// A table with each server's median, and the first server's ratio to each other one.
+    ///
+    /// @param earlier a run whose ratios are shown as well
+    Table<Row> comparison(String corner, @Nullable Summary earlier) {
+        var table = new Table<Row>(corner);
+        List<String> floorLast = candidates.stream()
+                .sorted(Comparator.comparing(ServerUnderTest.Floor.NAME::equals))
+                .toList();
+        floorLast.forEach(server -> table.number(displayName(server), row -> row.medianText(server)));
+        for (String other : floorLast.subList(1, floorLast.size())) {
+            table.column("to " + displayName(other), row -> ratioText(row, other));
+            if (earlier != null) {
+                table.column("earlier", row -> earlier.ratioText(earlier.row(row.workload, row.quantity), other));
             }
         }
-        return new Summary(candidates, rows);
+        return table;
     }
 
-    private static List<Double> values(List<Sample> samples, String candidate, Workload workload, Quantity quantity) {
-        return samples.stream()
-                .filter(sample -> sample.candidate().equals(candidate)
-                        && sample.workload().equals(workload))
-                .sorted(Comparator.comparingInt(Sample::round))
-                .map(sample -> sample.outcome().figure(quantity))
-                .filter(value -> !value.isNaN())
-                .toList();
+    private String ratioText(Row row, String other) {
+        return spread(row.ratio(first(), other));
     }
 
-    /// Skips rounds in which the divisor is zero.
-    private static List<Double> ratios(List<Double> ones, List<Double> others) {
-        return IntStream.range(0, Math.min(ones.size(), others.size()))
-                .mapToObj(i -> ones.get(i) / others.get(i))
-                .filter(Double::isFinite)
-                .toList();
-    }
-
-    /// Empty if it was not measured.
-    Optional<Row> find(String workload, Quantity quantity) {
-        return rows.stream()
-                .filter(row ->
-                        row.quantity() == quantity && row.workload().name().equals(workload))
-                .findFirst();
-    }
-
-    /// A fixed-width table of medians. Ratios also show their minimum and maximum.
+    /// All rows, for a terminal.
     String text() {
-        var text = new StringBuilder(String.format("%-18s", ""));
-        for (String candidate : candidates) {
-            text.append(String.format("%11s", shortened(displayName(candidate), 10)));
-        }
-        for (String candidate : candidates.subList(1, candidates.size())) {
-            text.append(String.format("%26s", shortened(candidates.getFirst() + "/" + displayName(candidate), 25)));
-        }
-        text.append("   goal\n");
-        Workload last = null;
-        for (Row row : rows) {
-            if (!row.workload().equals(last)) {
-                text.append('\n').append(row.workload().name()).append('\n');
-            }
-            text.append(line(row)).append('\n');
-            last = row.workload();
+        var text = new StringJoiner("\n");
+        for (String workload : workloads()) {
+            Table<Row> table = comparison(workload, null);
+            rows(workload).forEach(row -> table.add("  " + row.quantity(), row));
+            text.add(table.fixedWidth());
         }
         return text.toString();
-    }
-
-    private String line(Row row) {
-        var line = new StringBuilder(String.format("  %-16s", row.quantity()));
-        for (String candidate : candidates) {
-            line.append(String.format("%11s", row.medianText(candidate)));
-        }
-        for (String candidate : candidates.subList(1, candidates.size())) {
-            line.append(String.format("%26s", row.ratioText(candidate)));
-        }
-        return line.append("   ").append(row.goalText()).toString().stripTrailing();
     }
 
     /// The display name. Options and result files call ZooKeeper `Apache`.
     static String displayName(String candidate) {
         return candidate.equals(ServerUnderTest.Apache.NAME) ? "ZooKeeper" : candidate;
-    }
-
-    private static String shortened(String text, int maxLength) {
-        return text.length() <= maxLength ? text : text.substring(0, maxLength);
     }
 
     static String spread(Spread spread) {

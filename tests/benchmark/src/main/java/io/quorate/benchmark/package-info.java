@@ -1,6 +1,6 @@
 /// Runs the same workloads on Quorate and on other servers, and compares the results.
 ///
-/// {@link BenchmarkMain} parses the options, {@link DefaultRun} chooses the workloads if they do not, {@link Run}
+/// {@link BenchmarkMain} parses the options, {@link Steps} lists the workloads, {@link Run}
 /// measures the servers in turns, {@link Summary} aggregates the {@link Sample}s, and {@link Page} and
 /// {@link ResultFile} write them. The package `workload` defines the workloads, `load` is the load generator,
 /// `recipes` uses real client libraries, `ensemble` runs the servers, and `floor` is a minimal server. A run takes

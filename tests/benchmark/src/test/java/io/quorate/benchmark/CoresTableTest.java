@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Quantity;
-import io.quorate.benchmark.workload.Workloads;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,11 +17,11 @@ final class CoresTableTest {
                 clientLoops,
                 Quantity.OTHER_THREADS_CPU,
                 others);
-        return new Sample("Quorate", Workloads.named(workload), 1, new Outcome(figures, Map.of()));
+        return new Sample("Quorate", workload, 1, new Outcome(figures, Map.of()));
     }
 
     private static String section(Sample... samples) {
-        return CoresTable.of(Summary.of(List.of("Quorate"), List.of(samples)), _ -> "");
+        return CoresTable.of(new Summary(List.of("Quorate"), List.of(samples)), _ -> "");
     }
 
     @Test
@@ -42,7 +41,7 @@ final class CoresTableTest {
     void withoutTimesOfThreadsThereIsNoSection() {
         var outcome = new Outcome(Map.of(Quantity.OPERATIONS, 1.0), Map.of());
 
-        assertThat(section(new Sample("Quorate", Workloads.named("cores-get-30x10"), 1, outcome)))
+        assertThat(section(new Sample("Quorate", "cores-get-30x10", 1, outcome)))
                 .isEmpty();
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Quantity;
-import io.quorate.benchmark.workload.Workload;
-import io.quorate.benchmark.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class CostPageTest {
-    private static final Workload WORK = Workloads.all().getFirst();
+    private static final Step WORK = Steps.ALL.getFirst();
 
     @Test
     void eachServerIsComparedWithItselfWithinARound() {
@@ -28,8 +26,8 @@ final class CostPageTest {
         }
         List<String> candidates =
                 samples.stream().map(Sample::candidate).distinct().toList();
-        assertThat(new CostPage(samples, candidates, List.of("a=1", "b=1")).tables())
-                .contains(WORK.description(), """
+        assertThat(CostPage.tables(new Summary(candidates, samples), List.of("a=1", "b=1")))
+                .contains(WORK.workload().description(), """
                         | settings | Quorate, ops/s | ZooKeeper, ops/s |
                         | --- | --- | --- |
                         | default | 150 | 10.0 |
@@ -39,7 +37,8 @@ final class CostPageTest {
     }
 
     private static Sample sample(String candidate, int round, double operations) {
-        return new Sample(candidate, WORK, round, new Outcome(Map.of(Quantity.OPERATIONS, operations), Map.of()));
+        return new Sample(
+                candidate, WORK.name(), round, new Outcome(Map.of(Quantity.OPERATIONS, operations), Map.of()));
     }
 
     @Test

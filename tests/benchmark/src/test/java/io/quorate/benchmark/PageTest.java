@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Quantity;
-import io.quorate.benchmark.workload.Workload;
-import io.quorate.benchmark.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,21 +18,11 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class PageTest {
     private static final List<String> SERVERS = List.of("Quorate", "Apache", "floor", "etcd");
 
-    private static Sample sample(String candidate, Workload workload, double operations) {
-        return new Sample(
-                candidate,
-                workload,
-                1,
-                new Outcome(Map.of(Quantity.OPERATIONS, operations, Quantity.FLUSHES, 0.0), Map.of()));
-    }
-
-    private static RunResult run(Summary summary) {
+    private static RunResult run(List<Sample> samples) {
         var conditions = new RunConditions(
                 "a machine",
                 2,
@@ -45,23 +33,19 @@ final class PageTest {
                 List.of("-Xint"),
                 "--rounds 3",
                 Map.of("Apache", "3.10.0-9d27, built"));
-        return new RunResult(Instant.EPOCH.toString(), conditions, summary, List.of());
+        return new RunResult(Instant.EPOCH.toString(), conditions, new Summary(SERVERS, samples), List.of());
     }
 
     /// The figures of Quorate, ZooKeeper, the floor and etcd, as many as are given.
     private static List<Sample> samples(String workload, Quantity quantity, double... figures) {
         return IntStream.range(0, figures.length)
-                .mapToObj(i -> new Sample(
-                        SERVERS.get(i),
-                        Workloads.named(workload),
-                        1,
-                        new Outcome(Map.of(quantity, figures[i]), Map.of())))
+                .mapToObj(i ->
+                        new Sample(SERVERS.get(i), workload, 1, new Outcome(Map.of(quantity, figures[i]), Map.of())))
                 .toList();
     }
 
     /// Throughput and CPU time in one sample.
-    private static List<Sample> busy(String name, double... operations) {
-        Workload workload = Workloads.named(name);
+    private static List<Sample> busy(String workload, double... operations) {
         return IntStream.range(0, operations.length)
                 .mapToObj(i -> {
                     var figures = Map.of(
@@ -76,8 +60,9 @@ final class PageTest {
                 .toList();
     }
 
+    /// Writes the pages from a result file, as `--from` does.
     private static Path page(Path directory, List<Sample> samples) throws IOException {
-        return Page.write(directory, List.of(run(Summary.of(SERVERS, samples))), null);
+        return Page.write(directory, List.of(ResultFile.read(ResultFile.write(directory, run(samples)))), null);
     }
 
     @Test
@@ -86,7 +71,7 @@ final class PageTest {
         samples.addAll(busy("ensemble-set-30x10-spread", 600, 100, 1200, 50));
         samples.addAll(busy("ensemble-create-30x10-spread", 400, 100, 1200, 50));
         samples.addAll(busy("ensemble-get-30x10-spread", 800, 100, 1200, 50));
-        samples.addAll(busy("get-10", 300, 100, 900));
+        samples.addAll(busy("get-50x20", 300, 100, 900));
 
         assertThat(page(directory, samples))
                 .content()
@@ -99,16 +84,16 @@ final class PageTest {
                         On three servers, Quorate handles 12.0 times as many writes per second as etcd,
                         """)
                 .contains(
-                        "| operations per second | Quorate | ZooKeeper | etcd | floor | to ZooKeeper | to etcd | to floor | goal |",
+                        "| operations per second | Quorate | ZooKeeper | etcd | floor | to ZooKeeper | to etcd | to floor |",
                         "| three servers: write | 600 | 100 | 50.0 | 1,200 | 6.00 (6.00 to 6.00) | 12.0 (12.0 to 12.0)"
-                                + " | 0.500 (0.500 to 0.500) | 6.00 met |",
+                                + " | 0.500 (0.500 to 0.500) |",
                         "| three servers: write | 1.00 | 6.00 | 12.0 | 0.500 | 0.167 (0.167 to 0.167) |",
-                        "| 0.140 missed |",
                         "(pictures/performance-throughput.svg)")
                 .doesNotContain("as floor", "Latency", "| 300 |");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains(Workloads.named("get-10").description() + " | 300 | 100 |  | 900 | 3.00 (3.00 to 3.00) |")
+                .contains(
+                        "get, 50 clients with 20 in flight each, one server | 300 | 100 |  | 900 | 3.00 (3.00 to 3.00) |")
                 // All flush counts are zero.
                 .doesNotContain(Quantity.FLUSHES.heading());
         var svg = DocumentBuilderFactory.newInstance()
@@ -119,31 +104,13 @@ final class PageTest {
                 .isEqualTo(1 + 3 + 3 * 3);
     }
 
-    /// The goals are 10 times ZooKeeper's throughput and 0.07 of its CPU time.
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            OPERATIONS | 1000 | 800  | 10.0 met
-            OPERATIONS | 900  | 1100 | 10.0 missed
-            OPERATIONS | 600  | 800  | 10.0 missed; beyond the floor (8.00), within a quarter of it
-            OPERATIONS | 590  | 800  | 10.0 missed; beyond the floor (8.00), not within a quarter of it
-            SERVER_CPU | 9    | 6    | 0.070 missed
-            SERVER_CPU | 10   | 8    | 0.070 missed; beyond the floor (0.080), within a quarter of it
-            SERVER_CPU | 11   | 8    | 0.070 missed; beyond the floor (0.080), not within a quarter of it
-            """)
-    void aGoalBeyondTheFloorSaysHowNearTheFloorIs(
-            Quantity quantity, double ours, double floor, String goal, @TempDir Path directory) throws Exception {
-        assertThat(page(directory, samples("get-30x10", quantity, ours, 100, floor)))
-                .content()
-                .contains("| " + goal + " |\n");
-    }
-
     @Test
     void memoryFollowsThroughput(@TempDir Path directory) throws Exception {
-        var samples = new ArrayList<>(samples("memory-busy", Quantity.RESIDENT, 100, 200));
+        var samples = new ArrayList<>(samples("memory-empty", Quantity.RESIDENT, 100, 200));
         samples.addAll(busy("get-30x10", 1, 1, 1));
         assertThat(page(directory, samples))
                 .content()
-                .contains("| under load: 5,000 writes/s | 100 | 200 | 0.500 (0.500 to 0.500) |")
+                .contains("| just started | 100 | 200 | 0.500 (0.500 to 0.500) |")
                 .containsSubsequence("## Throughput and CPU time", "## Memory");
     }
 
@@ -153,20 +120,19 @@ final class PageTest {
         Stream.of(Quantity.values()).forEach(quantity -> figures.put(quantity, 1.0));
         var samples = new ArrayList<Sample>();
         String before = "";
-        for (Step step : DefaultRun.steps()) {
-            samples.add(new Sample("Quorate", step.workload(), 1, new Outcome(figures, Map.of())));
-            RunResult run = run(Summary.of(SERVERS, samples));
+        for (Step step : Steps.DEFAULT_RUN) {
+            samples.add(new Sample("Quorate", step.name(), 1, new Outcome(figures, Map.of())));
+            RunResult run = run(samples);
             String sections = new Overview(run.summary(), run.conditions(), _ -> "").sections();
-            assertThat(sections).as(step.workload().name()).isNotEqualTo(before);
-            assertThat(step.rounds()).as(step.workload().name()).isGreaterThanOrEqualTo(3);
+            assertThat(sections).as(step.name()).isNotEqualTo(before);
+            assertThat(step.rounds()).as(step.name()).isGreaterThanOrEqualTo(3);
             before = sections;
         }
     }
 
     @Test
     void aRunWithoutThoseFiguresNamesTheOtherPage(@TempDir Path directory) throws Exception {
-        Summary summary = Summary.of(List.of("Quorate"), List.of(sample("Quorate", Workloads.named("get-10"), 1)));
-        assertThat(Page.write(directory, List.of(run(summary)), null))
+        assertThat(page(directory, busy("get-50x20", 1)))
                 .content()
                 .contains("`performance-all.md`")
                 .doesNotContain("|", ".svg");
@@ -174,12 +140,8 @@ final class PageTest {
 
     @Test
     void showsTheRatiosOfAnEarlierRun(@TempDir Path directory) throws Exception {
-        Workload workload = Workloads.named("get-10");
-        List<String> both = List.of("Quorate", "Apache");
-        var before = List.of(sample("Quorate", workload, 200), sample("Apache", workload, 100));
-        Path file = store(directory, both, before);
-        var now = List.of(sample("Quorate", workload, 300), sample("Apache", workload, 100));
-        Page.write(directory, List.of(run(Summary.of(both, now))), ResultFile.read(file));
+        Path file = ResultFile.write(directory, run(busy("get-50x20", 200, 100)));
+        Page.write(directory, List.of(run(busy("get-50x20", 300, 100))), ResultFile.read(file));
         assertThat(directory.resolve("performance-all.md"))
                 .content()
                 .contains("| 300 | 100 | 3.00 (3.00 to 3.00) | 2.00 (2.00 to 2.00) |");
@@ -189,35 +151,25 @@ final class PageTest {
         }
     }
 
-    private static Path store(Path directory, List<String> candidates, List<Sample> samples) throws IOException {
-        return ResultFile.write(directory, run(Summary.of(candidates, samples)), samples);
-    }
-
-    /// Only the floor runs the `disk` workload, so its ratio to Quorate is NaN.
+    /// The flushes are zero, so their ratio is NaN. No workload of this version is called `disk`.
     @Test
     void aResultFileReproducesItsPage(@TempDir Path directory) throws Exception {
-        var samples = List.of(
-                sample("Quorate", Workloads.named("get-30x10"), 200),
-                sample("floor", Workloads.named("get-30x10"), 100),
-                sample("floor", Workloads.named("disk"), 100));
-        RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "floor"), samples));
-
-        Path again = Page.write(directory, List.of(stored), stored);
-
-        assertThat(again)
+        var samples = new ArrayList<>(busy("get-30x10", 200, 100));
+        samples.addAll(busy("disk", 777));
+        assertThat(page(directory, samples))
                 .content()
                 .contains("a machine", "a CPU", "-Xint", "--rounds 3", "| one server: read | 200 |")
                 .doesNotContain("From run");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains("run of 1970-01-01T00:00:00Z", Workloads.named("disk").description() + " |  | 100 |")
-                .doesNotContain("NaN", "Infinity");
+                .contains("run of 1970-01-01T00:00:00Z")
+                .doesNotContain("NaN", "Infinity", "777");
     }
 
     private static Sample failover(String candidate, int round, double cutOff, double longestMillis) {
         var figures = Map.of(
                 Quantity.CUT_OFF, cutOff, Quantity.FAILED_WRITES, 4 * cutOff, Quantity.LONGEST_WRITE, longestMillis);
-        return new Sample(candidate, Workloads.named("failover-killed"), round, new Outcome(figures, Map.of()));
+        return new Sample(candidate, "failover-killed", round, new Outcome(figures, Map.of()));
     }
 
     @Test
@@ -228,48 +180,36 @@ final class PageTest {
             samples.add(failover("Apache", round, 8, 1000 * round));
             samples.add(failover("etcd", round, 0, 1500));
         }
-        samples.add(sample("Quorate", Workloads.named("get-30x10"), 200));
-        samples.add(sample("Apache", Workloads.named("get-30x10"), 100));
-        RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "Apache", "etcd"), samples));
-
-        assertThat(Page.write(directory, List.of(stored), null))
+        samples.addAll(busy("get-30x10", 200, 100));
+        assertThat(page(directory, samples))
                 .content()
                 .contains(
-                        "| is killed | Quorate | 0 (0) | 0 (0) | 200 (300) | 0 / 0 / 250 met |",
-                        "|  | ZooKeeper | 8 (8) | 32 (32) | 2,000 (3,000) |  |",
-                        "|  | etcd | 0 (0) | 0 (0) | 1,500 (1,500) |  |")
+                        "| is killed | Quorate | 0 (0) | 0 (0) | 200 (300) |",
+                        "|  | ZooKeeper | 8 (8) | 32 (32) | 2,000 (3,000) |",
+                        "|  | etcd | 0 (0) | 0 (0) | 1,500 (1,500) |")
                 .doesNotContain("| to etcd", "is frozen");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .containsSubsequence("| work | Quorate | ZooKeeper | to ZooKeeper | goal |", "| 0 | 8 | 0 |", "0 met");
+                .containsSubsequence("| work | Quorate | ZooKeeper | to ZooKeeper |", "| 0 | 8 | 0 |");
     }
 
     @Test
     void lockAndRegistryShareATable(@TempDir Path directory) throws Exception {
-        Workload registry = Workloads.named("recipe-registry-small");
-        var samples = List.of(
-                sample("Quorate", Workloads.named("recipe-lock"), 400),
-                sample("Apache", Workloads.named("recipe-lock"), 100),
-                new Sample("Quorate", registry, 1, new Outcome(Map.of(Quantity.SENT, 20.0), Map.of())),
-                new Sample("Apache", registry, 1, new Outcome(Map.of(Quantity.SENT, 40.0), Map.of())));
-        RunResult stored = ResultFile.read(store(directory, List.of("Quorate", "Apache"), samples));
-
-        assertThat(Page.write(directory, List.of(stored), null))
+        var samples = new ArrayList<>(busy("recipe-lock", 400, 100));
+        samples.addAll(samples("recipe-registry-small", Quantity.SENT, 20, 40));
+        assertThat(page(directory, samples))
                 .content()
                 .contains(
-                        "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) | 3.00 met |",
-                        "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |  |")
+                        "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) |",
+                        "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |")
                 .doesNotContain("until all views");
     }
 
     @Test
     void theLastRunOfAWorkloadWins(@TempDir Path directory) throws Exception {
-        List<String> candidates = List.of("Quorate");
-        var first = List.of(
-                sample("Quorate", Workloads.named("get-30x10"), 200),
-                sample("Quorate", Workloads.named("set-30x10"), 300));
-        var second = List.of(sample("Quorate", Workloads.named("get-30x10"), 400));
-        Page.write(directory, List.of(run(Summary.of(candidates, first)), run(Summary.of(candidates, second))), null);
+        var first = new ArrayList<>(busy("get-30x10", 200));
+        first.addAll(busy("set-30x10", 300));
+        Page.write(directory, List.of(run(first), run(busy("get-30x10", 400))), null);
         assertThat(directory.resolve("performance.md"))
                 .content()
                 .contains(

@@ -31,25 +31,18 @@ final class RunTest {
 
     /// Starts no server. One server has trouble in its second round.
     private static final class Troubled implements Workload {
-        private final String name;
         private final String server;
         private final Trouble trouble;
         private int rounds;
 
-        Troubled(String name, String server, Trouble trouble) {
-            this.name = name;
+        Troubled(String server, Trouble trouble) {
             this.server = server;
             this.trouble = trouble;
         }
 
         @Override
-        public String name() {
-            return name;
-        }
-
-        @Override
         public String description() {
-            return name;
+            return trouble.name();
         }
 
         @Override
@@ -78,28 +71,25 @@ final class RunTest {
                                     new ServerUnderTest.Quorate(name, directory, List.of()), processes, 1))
                             .toList(),
                     new PrintStream(OutputStream.nullOutputStream()));
-            for (Workload workload : List.of(
-                    new Troubled("set-1", "Quorate", Trouble.CONNECTION_LOST),
-                    new Troubled("get-1", "other", Trouble.BUG),
-                    new Troubled("get-10", "other", Trouble.WRONG_REPLY))) {
-                run.measure(new Step(workload, 3, Duration.ZERO, Duration.ZERO));
-            }
+            run.measure(new Step("set-1", 3, 0, 0, new Troubled("Quorate", Trouble.CONNECTION_LOST)));
+            run.measure(new Step("get-1", 3, 0, 0, new Troubled("other", Trouble.BUG)));
+            run.measure(new Step("start", 3, 0, 0, new Troubled("other", Trouble.WRONG_REPLY)));
 
             assertThat(run.samples()).hasSize(9);
             assertThat(run.samples())
-                    .extracting(sample -> sample.workload().name(), Sample::candidate)
-                    .containsOnly(tuple("get-1", "Quorate"), tuple("get-10", "Quorate"), tuple("get-10", "other"));
+                    .extracting(Sample::workload, Sample::candidate)
+                    .containsOnly(tuple("get-1", "Quorate"), tuple("start", "Quorate"), tuple("start", "other"));
             var conditions = new RunConditions("any", 2, "", 0, "any", "ext4", List.of(), "", Map.of());
             var result = new RunResult(
-                    Instant.EPOCH.toString(), conditions, Summary.of(SERVERS, run.samples()), run.reports());
-            RunResult stored = ResultFile.read(ResultFile.write(directory, result, run.samples()));
+                    Instant.EPOCH.toString(), conditions, new Summary(SERVERS, run.samples()), run.reports());
+            RunResult stored = ResultFile.read(ResultFile.write(directory, result));
             assertThat(Page.write(directory, List.of(stored), null))
                     .content()
                     .contains(
                             "rounds per figure: at least 3",
                             "set-1: Quorate failed, and is left out",
                             "get-1: other failed, and is left out",
-                            "get-10: other sent wrong replies");
+                            "start: other sent wrong replies");
         }
     }
 }

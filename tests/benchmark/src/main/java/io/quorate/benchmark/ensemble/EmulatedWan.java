@@ -3,11 +3,11 @@ package io.quorate.benchmark.ensemble;
 import io.quorate.harness.ProxyLoop;
 import io.quorate.harness.ServerFiles;
 import io.quorate.harness.TcpProxy;
-import io.quorate.harness.TcpProxy.Direction;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +16,7 @@ import java.util.List;
 /// All configurations have the same hosts and ports, because servers send their addresses to each other. But each
 /// server has its own hosts file, in which its own name resolves to a local address and the other names resolve to
 /// proxies. This needs all of 127.0.0.0/8 as loopback addresses, as on Linux.
-final class EmulatedWan implements Network {
+final class EmulatedWan implements AutoCloseable {
     private static final String HOSTS_FILE = "hosts";
 
     /// Makes a JVM resolve names only with the hosts file in its working directory.
@@ -27,31 +27,20 @@ final class EmulatedWan implements Network {
 
     private static final int PROXIES = 10;
 
-    private record Route(int from, int to, TcpProxy proxy) {}
-
     private final int servers;
-    private final Distance distance;
     private final ProxyLoop loop = ProxyLoop.start();
-    private final List<Route> routes = new ArrayList<>();
 
     /// @param ports the quorum and election ports, which are the same for all servers
-    EmulatedWan(int servers, Distance distance, List<Integer> ports) throws IOException {
+    EmulatedWan(int servers, int roundTripMillis, List<Integer> ports) throws IOException {
         this.servers = servers;
-        this.distance = distance;
         for (int from = 1; from <= servers; from++) {
             for (int to = 1; to <= servers; to++) {
                 for (int port : from == to ? List.<Integer>of() : ports) {
                     TcpProxy proxy = TcpProxy.mirroring(loop, at(resolve(from, to), port), at(resolve(to, to), port));
-                    applyDistance(proxy);
-                    routes.add(new Route(from, to, proxy));
+                    proxy.delay(Duration.ofMillis(roundTripMillis).dividedBy(2));
                 }
             }
         }
-    }
-
-    private void applyDistance(TcpProxy proxy) {
-        proxy.delay(distance.oneWay());
-        proxy.throttle(distance.bytesPerSecond());
     }
 
     private static InetSocketAddress at(String address, int port) {
@@ -65,27 +54,6 @@ final class EmulatedWan implements Network {
 
     static String host(int id) {
         return "far" + id;
-    }
-
-    /// The bytes that the other servers have sent to this server so far.
-    long bytesTo(int id) {
-        return routes.stream()
-                .filter(route -> route.to == id || route.from == id)
-                .mapToLong(route -> route.proxy.bytes(route.to == id ? Direction.TO_TARGET : Direction.TO_CLIENT))
-                .sum();
-    }
-
-    @Override
-    public void isolate(int id) {
-        routes.stream().filter(route -> route.to == id || route.from == id).forEach(route -> route.proxy.stall());
-    }
-
-    @Override
-    public void heal() {
-        for (Route route : routes) {
-            route.proxy.heal();
-            applyDistance(route.proxy);
-        }
     }
 
     void writeHosts(ServerFiles files) throws IOException {

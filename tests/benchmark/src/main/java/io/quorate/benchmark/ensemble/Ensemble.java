@@ -2,13 +2,11 @@ package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.Mode;
 import io.quorate.harness.Srvr;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -23,6 +21,12 @@ public final class Ensemble {
     private static final Duration SERVING_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    /// For a JVM that writes its AOT cache.
+    private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(5);
+
+    /// Short, because a server may lose a request while it starts.
+    private static final int FIRST_REPLY_TIMEOUT_MILLIS = 300;
 
     /// The servers are idle if they write nothing and use at most a tenth of a CPU for this long.
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -40,11 +44,13 @@ public final class Ensemble {
     }
 
     /// Configures new servers without starting them.
-    public Ensemble(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses) throws IOException {
+    public Ensemble(
+            ServerUnderTest candidate, EnsembleSpec spec, List<String> jvmOptions, ServerProcesses serverProcesses)
+            throws IOException {
         this.candidate = candidate;
         this.spec = spec;
         this.serverProcesses = serverProcesses;
-        layout = new EnsembleLayout(candidate, spec, serverProcesses);
+        layout = new EnsembleLayout(candidate, spec, jvmOptions, serverProcesses);
         servers = layout.servers;
     }
 
@@ -53,27 +59,49 @@ public final class Ensemble {
     public static Ensemble start(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses)
             throws IOException {
         for (int attempt = 1; ; attempt++) {
-            var ensemble = new Ensemble(candidate, spec, serverProcesses);
+            var ensemble = new Ensemble(candidate, spec, List.of(), serverProcesses);
             ensemble.launch();
             try {
                 ensemble.roles();
                 return ensemble;
-            } catch (EnsembleFailure e) {
+            } catch (IOException e) {
+                String logs = ensemble.logs();
                 ensemble.discard();
                 if (attempt == START_ATTEMPTS) {
-                    throw e;
+                    throw new IOException(e.getMessage() + logs, e);
                 }
             }
         }
     }
 
     /// Starts each stopped server on its existing data. Does not wait.
-    public void launch() throws IOException {
+    private void launch() throws IOException {
         for (Server server : servers) {
             if (!server.isRunning()) {
                 server.start(serverProcesses);
             }
         }
+    }
+
+    /// Starts a standalone server, and returns the nanoseconds until its first reply.
+    public long launchUntilFirstReply() throws IOException {
+        long begin = System.nanoTime();
+        launch();
+        while (!servers.getFirst().clients.serves(FIRST_REPLY_TIMEOUT_MILLIS)) {
+            long waited = System.nanoTime() - begin;
+            if (exited().isPresent() || waited > SERVING_TIMEOUT.toNanos()) {
+                throw new IOException(candidate.name() + " has not started");
+            }
+            // The pause grows, as ZooKeeper logs a stack trace for each connection while it loads its data.
+            LockSupport.parkNanos(Math.max(TimeUnit.MILLISECONDS.toNanos(1), waited / 100));
+        }
+        return System.nanoTime() - begin;
+    }
+
+    /// Sends SIGTERM to a standalone server and waits for its exit.
+    public void stop() {
+        servers.getFirst().stop();
+        Eventually.holds(candidate.name() + " exits", EXIT_TIMEOUT, () -> exited().isPresent());
     }
 
     /// Kills all servers and waits for their exit. Their data stays.
@@ -88,52 +116,21 @@ public final class Ensemble {
         layout.discard();
     }
 
-    /// Kills one server without waiting, and returns the endpoints of the running ones.
-    public List<Endpoint> kill(Endpoint victim) {
-        at(victim).kill();
-        return servers.stream()
-                .filter(Server::isRunning)
-                .map(server -> server.clients)
-                .toList();
-    }
-
     /// Lets one server fail, until {@link #repair}. Does not wait for the consequences.
-    public void inflict(Fault fault, Endpoint victim) throws IOException {
+    public void inflict(Fault fault, Endpoint victim) {
         Server server = at(victim);
         switch (fault) {
             case STOPPED -> server.stop();
             case KILLED -> server.kill();
             case FROZEN -> server.freeze();
-            case PARTITIONED ->
-                Objects.requireNonNull(layout.network, "the ensemble has no proxies")
-                        .isolate(server.files.id());
-            case DISK_HANGS -> {
-                if (!spec.faultyDisks()) {
-                    throw new IllegalStateException("the ensemble has no faulty disks");
-                }
-                server.disk.hang();
-            }
         }
     }
 
-    /// Kills a server, ends its fault, and starts it again. Waits until all servers serve.
+    /// Kills a server and starts it again. Waits until all servers serve.
     public void repair(Endpoint victim) throws IOException {
-        Server server = at(victim);
-        server.kill();
-        server.awaitExit(serverProcesses);
-        server.disk.resume();
-        if (layout.network != null) {
-            layout.network.heal();
-        }
+        at(victim).kill();
         launch();
         roles();
-    }
-
-    /// The bytes that the other servers have sent to this one so far; 0 unless they are far apart.
-    public long bytesTo(Endpoint server) {
-        return layout.network instanceof EmulatedWan wan
-                ? wan.bytesTo(at(server).files.id())
-                : 0;
     }
 
     private Server at(Endpoint endpoint) {
@@ -141,12 +138,12 @@ public final class Ensemble {
     }
 
     /// The version in the reply to `srvr`. Waits until all servers serve.
-    public String version() throws EnsembleFailure {
+    public String version() throws IOException {
         return roles().getFirst().srvr().version();
     }
 
     /// The endpoints by server id, but with the leader last. Waits until all servers serve.
-    public List<Endpoint> followersFirst() throws EnsembleFailure {
+    public List<Endpoint> followersFirst() throws IOException {
         return roles().stream()
                 .sorted(Comparator.comparing(Role::leads))
                 .map(role -> role.server().clients)
@@ -154,7 +151,7 @@ public final class Ensemble {
     }
 
     /// The endpoint of the leader or the standalone server. Waits until all servers serve.
-    public Endpoint leader() throws EnsembleFailure {
+    public Endpoint leader() throws IOException {
         return followersFirst().getLast();
     }
 
@@ -163,16 +160,7 @@ public final class Ensemble {
         return servers.stream().map(server -> server.clients).toList();
     }
 
-    /// The endpoint of the first server in this mode. Waits until all servers serve.
-    public Endpoint first(Mode mode) throws EnsembleFailure {
-        return roles().stream()
-                .filter(role -> role.srvr().mode() == mode)
-                .map(role -> role.server().clients)
-                .findFirst()
-                .orElseThrow(() -> new EnsembleFailure(candidate.name() + " has no server in mode " + mode));
-    }
-
-    private List<Role> roles() throws EnsembleFailure {
+    private List<Role> roles() throws IOException {
         List<Role> roles;
         try {
             roles = Eventually.yields(candidate.name() + " serves", SERVING_TIMEOUT, POLL_MILLIS, () -> {
@@ -185,12 +173,11 @@ public final class Ensemble {
                 return ready || exited().isPresent() ? Optional.of(serving) : Optional.empty();
             });
         } catch (AssertionError timeout) {
-            throw new EnsembleFailure(timeout.getMessage() + logs());
+            throw new IOException(timeout.getMessage(), timeout);
         }
         Server exited = exited().orElse(null);
         if (exited != null) {
-            throw new EnsembleFailure(candidate.name() + "'s server " + exited.files.id()
-                    + " has exited. The end of its log:\n" + exited.lastLines());
+            throw new IOException(candidate.name() + "'s server " + exited.files.id() + " has exited");
         }
         return roles;
     }
@@ -238,17 +225,18 @@ public final class Ensemble {
     }
 
     /// The CPU time of all servers so far. Does not attach to their JVMs.
-    public long cpuNanos() throws EnsembleFailure {
+    public long cpuNanos() throws IOException {
         return SystemCounters.cpuTime(processes()).toNanos();
     }
 
-    /// The live heap of all servers, after a full collection of each.
+    /// The CPU time of the programs that the start script of a standalone server has run.
+    public long scriptCpuNanos() throws IOException {
+        return SystemCounters.cpuTimeOfChildren(servers.getFirst().process()).toNanos();
+    }
+
+    /// The live heap of a standalone server, after a full collection.
     public long liveBytes() throws IOException {
-        long live = 0;
-        for (Server server : servers) {
-            live += server.jvmMonitor().liveBytes();
-        }
-        return live;
+        return servers.getFirst().jvmMonitor().liveBytes();
     }
 
     public long residentBytes() throws IOException {

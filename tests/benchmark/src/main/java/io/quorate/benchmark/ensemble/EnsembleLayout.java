@@ -3,11 +3,9 @@ package io.quorate.benchmark.ensemble;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.TlsKeys;
 import io.quorate.harness.Command;
-import io.quorate.harness.FlushFaults;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -33,40 +31,43 @@ final class EnsembleLayout {
     final List<Server> servers = new ArrayList<>();
 
     /// Null if the servers connect to each other directly.
-    final @Nullable Network network;
+    private @Nullable EmulatedWan wan;
 
     private final ServerUnderTest candidate;
     private final EnsembleSpec spec;
     private final ServerProcesses processes;
+    private final List<String> jvmOptions;
     private final Path directory;
     private final List<Integer> ports = new ArrayList<>();
 
-    EnsembleLayout(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses processes) throws IOException {
+    EnsembleLayout(ServerUnderTest candidate, EnsembleSpec spec, List<String> jvmOptions, ServerProcesses processes)
+            throws IOException {
         this.candidate = candidate;
         this.spec = spec;
+        this.jvmOptions = jvmOptions;
         this.processes = processes;
         directory = processes.newPath(candidate.name());
-        network = candidate instanceof ServerUnderTest.Etcd ? addEtcdMembers() : addServers();
+        if (candidate instanceof ServerUnderTest.Etcd) {
+            addEtcdMembers();
+        } else {
+            addServers();
+        }
     }
 
-    private @Nullable Network addServers() throws IOException {
+    private void addServers() throws IOException {
         // Servers that are far apart have different addresses and the same ports.
         List<Integer> shared = spec.isFarApart() ? List.of(newPort(), newPort()) : List.of();
-        EmulatedWan wan = spec.isFarApart() ? new EmulatedWan(spec.servers(), spec.distance(), shared) : null;
+        wan = spec.isFarApart() ? new EmulatedWan(spec.servers(), spec.roundTripMillis(), shared) : null;
         var lines = new ArrayList<>(SETTINGS);
         for (int id = 1; id <= spec.servers() && spec.servers() > 1; id++) {
             String line = wan == null
                     ? ServerFiles.serverLine(id, HOST, newPort(), newPort())
                     : ServerFiles.serverLine(id, EmulatedWan.host(id), shared.getFirst(), shared.getLast());
-            lines.add(line + (id > spec.servers() - spec.observers() ? ":observer" : ""));
-        }
-        if (!spec.snapshots()) {
-            lines.add("snapCount=1000000000");
+            lines.add(line + (id > EnsembleSpec.MAX_VOTERS ? ":observer" : ""));
         }
         for (int id = 1; id <= spec.servers(); id++) {
-            configure(files(id), lines, wan);
+            configure(files(id), lines);
         }
-        return wan;
     }
 
     private ServerFiles files(int id) throws IOException {
@@ -74,20 +75,12 @@ final class EnsembleLayout {
     }
 
     /// Sets only names and addresses.
-    private @Nullable Network addEtcdMembers() throws IOException {
-        EtcdNetwork proxies = spec.isFarApart() ? new EtcdNetwork() : null;
-        var listening = new ArrayList<String>();
-        var advertised = new ArrayList<String>();
+    private void addEtcdMembers() throws IOException {
+        var peers = new ArrayList<String>();
         var cluster = new StringJoiner(",");
         for (int id = 1; id <= spec.servers(); id++) {
-            int port = newPort();
-            int advertisedPort = proxies == null ? port : newPort();
-            if (proxies != null) {
-                proxies.add(local(advertisedPort), local(port));
-            }
-            listening.add(url(port));
-            advertised.add(url(advertisedPort));
-            cluster.add("server-" + id + "=" + url(advertisedPort));
+            peers.add(url(newPort()));
+            cluster.add("server-" + id + "=" + peers.getLast());
         }
         for (int id = 1; id <= spec.servers(); id++) {
             int clientPort = newPort();
@@ -95,19 +88,18 @@ final class EnsembleLayout {
                     "--name=server-" + id,
                     "--listen-client-urls=" + url(clientPort),
                     "--advertise-client-urls=" + url(clientPort),
-                    "--listen-peer-urls=" + listening.get(id - 1),
-                    "--initial-advertise-peer-urls=" + advertised.get(id - 1),
+                    "--listen-peer-urls=" + peers.get(id - 1),
+                    "--initial-advertise-peer-urls=" + peers.get(id - 1),
                     "--initial-cluster=" + cluster);
             add(files(id), clientPort, Endpoint.plain(local(clientPort)), options);
         }
-        return proxies;
     }
 
     private static String url(int port) {
         return "http://" + HOST + ":" + port;
     }
 
-    private void configure(ServerFiles files, List<String> common, @Nullable EmulatedWan wan) throws IOException {
+    private void configure(ServerFiles files, List<String> common) throws IOException {
         var lines = new ArrayList<>(common);
         int clientPort = newPort();
         lines.add("clientPort=" + clientPort);
@@ -130,7 +122,7 @@ final class EnsembleLayout {
             }
         }
         files.write(files.directory().resolve("data"), lines);
-        var options = new ArrayList<String>();
+        var options = new ArrayList<>(jvmOptions);
         if (wan != null) {
             wan.writeHosts(files);
             options.add(EmulatedWan.HOSTS_OPTION);
@@ -143,13 +135,7 @@ final class EnsembleLayout {
 
     private void add(ServerFiles files, int clientPort, Endpoint clients, List<String> options) throws IOException {
         Command command = candidate.server(files, spec.heapMegabytes(), options);
-        var disk = new FlushFaults(files.directory());
-        try {
-            servers.add(new Server(
-                    files, clientPort, clients, spec.faultyDisks() ? disk.launching(command) : command, disk));
-        } catch (UncheckedIOException | AssertionError e) {
-            throw new EnsembleFailure("a hanging disk needs Linux and gcc (Debian: gcc libc6-dev): " + e.getMessage());
-        }
+        servers.add(new Server(files, clientPort, clients, command));
     }
 
     static InetSocketAddress local(int port) {
@@ -164,8 +150,8 @@ final class EnsembleLayout {
     /// Removes the files and releases the ports. The servers must have exited.
     void discard() {
         processes.discard(directory);
-        if (network != null) {
-            network.close();
+        if (wan != null) {
+            wan.close();
         }
         ports.forEach(Ports::release);
         ports.clear();

@@ -2,101 +2,44 @@ package io.quorate.benchmark.ensemble;
 
 /// The servers that a workload needs.
 ///
-/// @param servers 1 for a standalone server
-/// @param observers how many of the servers are observers
+/// @param servers 1 for a standalone server; those beyond {@link #MAX_VOTERS} are observers
 /// @param heapMegabytes the maximum heap of each server
 /// @param znodes the number of znodes to create before the workload
-/// @param distance the network between any two servers
-/// @param snapshots whether the servers take snapshots
-/// @param faultyDisks whether a server's disk can be made to hang
+/// @param roundTripMillis between any two servers; 0 if they connect directly
 /// @param processors the number of processors that the JVMs are told to have; 0: those of the machine
-public record EnsembleSpec(
-        int servers,
-        int observers,
-        int heapMegabytes,
-        int znodes,
-        Distance distance,
-        boolean snapshots,
-        boolean faultyDisks,
-        int processors) {
+public record EnsembleSpec(int servers, int heapMegabytes, int znodes, int roundTripMillis, int processors) {
+    static final int MAX_VOTERS = 3;
+
     /// The default of Quorate's and ZooKeeper's start scripts.
     private static final int DEFAULT_HEAP_MEGABYTES = 1000;
 
-    /// An upper bound for one of the benchmark's znodes, with room for short-lived objects.
-    private static final int HEAP_BYTES_PER_ZNODE = 700;
+    public static final EnsembleSpec STANDALONE = new EnsembleSpec(1, DEFAULT_HEAP_MEGABYTES, 0, 0, 0);
+    public static final EnsembleSpec ENSEMBLE = new EnsembleSpec(3, DEFAULT_HEAP_MEGABYTES, 0, 0, 0);
 
-    public static final EnsembleSpec STANDALONE = local(1);
-    public static final EnsembleSpec ENSEMBLE = local(3);
+    /// With 700 bytes more heap for each znode, which leaves room for short-lived objects.
+    public static final EnsembleSpec LARGE_TREE = new EnsembleSpec(1, DEFAULT_HEAP_MEGABYTES + 667, 1_000_000, 0, 0);
 
     /// Servers that mostly wait for the network need little heap.
-    private static final int FAR_HEAP_MEGABYTES = 300;
-
-    /// Too fast to be a limit.
-    private static final Distance PROXIED = new Distance(0, 10_000);
-
-    private static EnsembleSpec local(int servers) {
-        return new EnsembleSpec(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true, false, 0);
-    }
-
-    /// Five servers.
-    public static EnsembleSpec farApart(int observers, Distance distance) {
-        return new EnsembleSpec(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true, false, 0);
-    }
+    public static final EnsembleSpec FAR_APART = new EnsembleSpec(5, 300, 0, 80, 0);
 
     public boolean isFarApart() {
-        return !distance.equals(Distance.NONE);
-    }
-
-    /// The prefix of workload names: empty, `ensemble-`, `cores-`, `far-80-`, `far-80-100mbit-`.
-    public String prefix() {
-        if (!isFarApart()) {
-            return (processors == 0 ? "" : "cores-") + (servers == 1 ? "" : "ensemble-");
-        }
-        int megabits = distance.megabitsPerSecond();
-        return "far-" + distance.roundTripMillis() + "-" + (megabits == 0 ? "" : megabits + "mbit-");
-    }
-
-    /// A copy with this many znodes, and a heap that is large enough for them.
-    public EnsembleSpec sizedFor(int count) {
-        int needed = (int) (((long) count * HEAP_BYTES_PER_ZNODE) >> 20);
-        return new EnsembleSpec(
-                servers,
-                observers,
-                DEFAULT_HEAP_MEGABYTES + needed,
-                count,
-                distance,
-                snapshots,
-                faultyDisks,
-                processors);
+        return roundTripMillis > 0;
     }
 
     /// A copy with this many znodes and the same heap.
     public EnsembleSpec withZnodes(int count) {
-        return new EnsembleSpec(servers, observers, heapMegabytes, count, distance, snapshots, faultyDisks, processors);
-    }
-
-    public EnsembleSpec withoutSnapshots() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, false, faultyDisks, processors);
-    }
-
-    /// A copy with proxies between the servers, which count or stop the traffic but do not delay it.
-    public EnsembleSpec withProxies() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, PROXIED, snapshots, faultyDisks, processors);
-    }
-
-    EnsembleSpec withFaultyDisks() {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, snapshots, true, processors);
+        return new EnsembleSpec(servers, heapMegabytes, count, roundTripMillis, processors);
     }
 
     public EnsembleSpec withProcessors(int count) {
-        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, snapshots, faultyDisks, count);
+        return new EnsembleSpec(servers, heapMegabytes, znodes, roundTripMillis, count);
     }
 
     @Override
     public String toString() {
         return (servers == 1 ? "one server" : servers + " servers")
-                + (observers == 0 ? "" : ", " + observers + " of them observers")
-                + (isFarApart() ? " with " + distance : "")
+                + (servers > MAX_VOTERS ? ", " + (servers - MAX_VOTERS) + " of them observers" : "")
+                + (isFarApart() ? " with round trips of " + roundTripMillis + " ms" : "")
                 + (processors == 0 ? "" : " with the threads for " + processors + " processors")
                 + (znodes == 0 ? "" : String.format(", %,d znodes", znodes));
     }

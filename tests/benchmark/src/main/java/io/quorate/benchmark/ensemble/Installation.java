@@ -35,20 +35,26 @@ public final class Installation {
     }
 
     /// Writes the AOT caches of an installation.
-    static void rehearse(Path home) {
+    private static void rehearse(Path home) {
         String _ = Command.of(home.resolve("bin/quorate").toString(), "rehearse")
                 .in(home)
                 .run()
                 .succeeded();
     }
 
-    /// Copies an installation, but not its AOT caches.
-    static Path withoutCaches(Path home, Path to) throws IOException {
+    /// Returns an installation that has AOT caches, or has none: `home` itself, or a copy of it in `to`.
+    public static Path withCaches(boolean cached, Path home, Path to) throws IOException {
+        if (cached && Files.exists(home.resolve("lib/quorate.aot"))) {
+            return home;
+        }
         for (String directory : List.of("bin", "conf", "lib")) {
             copy(home.resolve(directory), to.resolve(directory));
         }
         Files.deleteIfExists(to.resolve("lib/quorate.aot"));
         Files.deleteIfExists(to.resolve("lib/shell.aot"));
+        if (cached) {
+            rehearse(to.toAbsolutePath());
+        }
         return to.toAbsolutePath();
     }
 

@@ -2,7 +2,6 @@ package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.harness.Command;
-import io.quorate.harness.FlushFaults;
 import io.quorate.harness.JvmMonitor;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
@@ -20,20 +19,16 @@ final class Server {
     /// Where the benchmark's clients connect.
     final Endpoint clients;
 
-    /// Has an effect only if the ensemble has faulty disks.
-    final FlushFaults disk;
-
     private final Command command;
     private @Nullable Process process;
     private @Nullable JvmMonitor jvmMonitor;
     private boolean killed;
 
-    Server(ServerFiles files, int clientPort, Endpoint clients, Command command, FlushFaults disk) {
+    Server(ServerFiles files, int clientPort, Endpoint clients, Command command) {
         this.files = files;
         this.clientPort = clientPort;
         this.clients = clients;
         this.command = command;
-        this.disk = disk;
     }
 
     void start(ServerProcesses processes) throws IOException {

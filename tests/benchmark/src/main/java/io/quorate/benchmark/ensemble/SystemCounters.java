@@ -13,22 +13,37 @@ final class SystemCounters {
     /// The column of flushes in `/proc/diskstats`, counted from 0; since Linux 5.5.
     private static final int FLUSHES = 18;
 
+    /// The columns of `/proc/PID/stat` after the command name, with the CPU time of children in hundredths of a second.
+    private static final int CHILD_USER = 13;
+
+    private static final int CHILD_SYSTEM = 14;
+
     private SystemCounters() {}
 
     /// User and system time, including exited threads and excluding child processes.
     ///
-    /// @throws EnsembleFailure if a process has exited
-    static Duration cpuTime(List<ProcessHandle> processes) throws EnsembleFailure {
+    /// @throws IOException if a process has exited
+    static Duration cpuTime(List<ProcessHandle> processes) throws IOException {
         Duration sum = Duration.ZERO;
         for (ProcessHandle process : processes) {
             Optional<Duration> used = process.isAlive() ? process.info().totalCpuDuration() : Optional.empty();
             if (used.isEmpty()) {
-                throw new EnsembleFailure(
+                throw new IOException(
                         "process " + process.pid() + (process.isAlive() ? " reports no CPU time" : " has exited"));
             }
             sum = sum.plus(used.get());
         }
         return sum;
+    }
+
+    static Duration cpuTimeOfChildren(ProcessHandle process) throws IOException {
+        Path file = Path.of("/proc", Long.toString(process.pid()), "stat");
+        if (!Files.exists(file)) {
+            return Duration.ZERO;
+        }
+        String line = Files.readString(file);
+        String[] columns = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
+        return Duration.ofMillis(10 * (Long.parseLong(columns[CHILD_USER]) + Long.parseLong(columns[CHILD_SYSTEM])));
     }
 
     /// A page counts each time it becomes dirty, so small flushes of the same page count a whole page each.

@@ -6,13 +6,11 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
 import io.netty.util.AsciiString;
 import io.quorate.benchmark.load.Znodes;
-import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
@@ -63,16 +61,11 @@ public final class EtcdCall {
         this.check = check;
     }
 
-    /// The equivalent of a `getData` of the benchmark's content, or of a `setData`. Empty for other requests.
-    public static Optional<EtcdCall> like(Request request) {
-        return switch (request) {
-            case Request.SetData set ->
-                Optional.of(put(Objects.requireNonNull(set.path()), Objects.requireNonNull(set.data())));
-            case Request.Watchable get
-            when get.op() == OpCode.GET_DATA && !get.watch() ->
-                Optional.of(get(Objects.requireNonNull(get.path()), true));
-            case Request _ -> Optional.empty();
-        };
+    /// The equivalent of a `setData`, or of a `getData` of the benchmark's content.
+    public static EtcdCall like(Request request) {
+        return request instanceof Request.SetData set
+                ? put(Objects.requireNonNull(set.path()), Objects.requireNonNull(set.data()))
+                : get(Objects.requireNonNull(((Request.Watchable) request).path()), true);
     }
 
     /// Puts new keys below a parent, with the same names and data as creates of znodes.

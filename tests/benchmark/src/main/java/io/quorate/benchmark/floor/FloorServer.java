@@ -1,9 +1,5 @@
 package io.quorate.benchmark.floor;
 
-import io.quorate.model.EventType;
-import io.quorate.model.OpCode;
-import io.quorate.protocol.client.ClientCodec;
-import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -14,10 +10,6 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 
 /// A single thread that answers all available requests, with one flush for all writes among them.
 public final class FloorServer implements AutoCloseable {
@@ -32,11 +24,6 @@ public final class FloorServer implements AutoCloseable {
     private final byte[] srvr;
     private final ByteBuffer in = ByteBuffer.allocateDirect(IN_BYTES);
     private final PendingReplies replies = new PendingReplies();
-
-    /// The clients that have set a watch. Each gets an event for every change.
-    private final Set<SocketChannel> watchers = new LinkedHashSet<>();
-
-    private final LockQueues locks = new LockQueues();
 
     private static final class Client {
         private boolean hasSession;
@@ -103,7 +90,6 @@ public final class FloorServer implements AutoCloseable {
     private void read(SocketChannel channel, Client client) throws IOException {
         in.clear().put(client.unread);
         if (!fill(channel)) {
-            watchers.remove(channel);
             channel.close();
             return;
         }
@@ -118,7 +104,7 @@ public final class FloorServer implements AutoCloseable {
             if (in.remaining() < Integer.BYTES + length) {
                 break;
             }
-            answer(channel, client, in.position() + Integer.BYTES, length);
+            answer(client, in.position() + Integer.BYTES, length);
             in.position(in.position() + Integer.BYTES + length);
         }
         client.unread =
@@ -134,50 +120,12 @@ public final class FloorServer implements AutoCloseable {
         }
     }
 
-    private void answer(SocketChannel channel, Client client, int at, int length) {
+    private void answer(Client client, int at, int length) {
         if (!client.hasSession) {
             client.hasSession = true;
             Replies.writeConnectResponse(replies.out());
-            return;
-        }
-        if (locks.handles(in, at, length)) {
-            answerLockRequest(channel, at, length);
-            return;
-        }
-        if (Replies.asksForWatch(in, at)) {
-            watchers.add(channel);
-        } else if (!watchers.isEmpty() && Replies.changesData(in, at)) {
+        } else if (Replies.answer(in, at, length, replies.out())) {
             role.add(in, at, length);
-            notify(watchers, channel, Replies.event(in, at, length));
-            Replies.answer(in, at, length, replies.out());
-            return;
-        }
-        if (Replies.answer(in, at, length, replies.out())) {
-            role.add(in, at, length);
-        }
-    }
-
-    private void answerLockRequest(SocketChannel channel, int at, int length) {
-        ClientCodec.RequestFrame frame = Replies.request(in, at, length);
-        Replies.write(locks.answer(frame, channel), replies.out());
-        if (frame.request().op().kind() == OpCode.Kind.WRITE) {
-            role.add(in, at, length);
-        }
-        if (frame.request() instanceof Request.Delete delete) {
-            String path = String.valueOf(delete.path());
-            SocketChannel next = locks.leave(path);
-            if (next != null) {
-                notify(List.of(next), channel, Replies.event(EventType.DELETED, path));
-            }
-        }
-    }
-
-    /// @param writer the client that caused the event; earlier replies to it may not be assigned yet
-    private void notify(Collection<SocketChannel> recipients, SocketChannel writer, byte[] event) {
-        replies.assign(writer, role.addedBytes());
-        for (SocketChannel watcher : recipients) {
-            replies.out().put(event);
-            replies.assign(watcher, role.addedBytes());
         }
     }
 

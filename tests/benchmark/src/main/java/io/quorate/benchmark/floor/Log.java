@@ -8,4 +8,7 @@ import java.nio.ByteBuffer;
 public interface Log extends Closeable {
     /// Returns when `bytes` are durable.
     void append(ByteBuffer bytes) throws IOException;
+
+    @Override
+    default void close() throws IOException {}
 }

@@ -2,7 +2,6 @@ package io.quorate.benchmark.floor;
 
 import io.quorate.benchmark.load.Znodes;
 import io.quorate.model.ErrorCode;
-import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -13,7 +12,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 
 /// Builds a well-formed reply to each request. Replies to frequent requests are written directly; the others use the
 /// codec.
@@ -21,8 +19,6 @@ final class Replies {
     private static final int TYPE_AT = 4;
     private static final int PATH_AT = 8;
     private static final int HEADER_BYTES = 16;
-
-    private static final byte[] MANY_NAMES = Znodes.manyNames();
 
     private Replies() {}
 
@@ -54,11 +50,6 @@ final class Replies {
             out.position(out.position() + Integer.BYTES + path);
             return true;
         }
-        if (type == OpCode.GET_CHILDREN.code()) {
-            begin(MANY_NAMES.length, xid, out);
-            out.put(MANY_NAMES);
-            return false;
-        }
         return decoded(in, at, length, out);
     }
 
@@ -83,48 +74,22 @@ final class Replies {
         }
     }
 
-    static boolean asksForWatch(ByteBuffer in, int at) {
-        return in.getInt(at + TYPE_AT) == OpCode.ADD_WATCH.code();
-    }
-
-    static boolean changesData(ByteBuffer in, int at) {
-        return in.getInt(at + TYPE_AT) == OpCode.SET_DATA.code();
-    }
-
-    /// The watch event for the `setData` of `length` bytes at `at`.
-    static byte[] event(ByteBuffer in, int at, int length) {
-        var setData = (Request.SetData) request(in, at, length).request();
-        return event(EventType.DATA_CHANGED, Objects.requireNonNull(setData.path()));
-    }
-
-    static byte[] event(EventType type, String path) {
-        return encoded(new ServerMessage.Notification(type, path, new Zxid(1)));
-    }
-
-    static ClientCodec.RequestFrame request(ByteBuffer in, int at, int length) {
+    private static boolean decoded(ByteBuffer in, int at, int length, ByteBuffer out) {
         byte[] bytes = new byte[length];
         in.get(at, bytes);
-        return ClientCodec.readRequest(bytes);
-    }
-
-    private static boolean decoded(ByteBuffer in, int at, int length, ByteBuffer out) {
-        ClientCodec.RequestFrame frame = request(in, at, length);
+        ClientCodec.RequestFrame frame = ClientCodec.readRequest(bytes);
         Request request = frame.request();
         write(new ServerMessage.Reply(frame.xid(), new Zxid(1), ErrorCode.OK, body(request)), out);
         return request.op().kind() == OpCode.Kind.WRITE;
     }
 
+    /// The only multis are the deletes of a clean-up.
     private static Response body(Request request) {
-        return switch (request) {
-            case Request.Multi multi ->
-                new Response.Multi(multi.operations().stream()
-                        .map(each -> new Response.Result(each.op(), ErrorCode.OK, body(each)))
-                        .toList());
-            case Request.Create create -> new Response.Path(create.path());
-            case Request.SetData _ -> new Response.StatOnly(Znodes.STAT);
-            case Request.WatchSelection _ -> new Response.WatchAdded();
-            case Request _ -> new Response.Empty();
-        };
+        return request instanceof Request.Multi multi
+                ? new Response.Multi(multi.operations().stream()
+                        .map(each -> new Response.Result(each.op(), ErrorCode.OK, new Response.Empty()))
+                        .toList())
+                : new Response.Empty();
     }
 
     static void writeConnectResponse(ByteBuffer out) {
@@ -133,15 +98,11 @@ final class Replies {
                 out);
     }
 
-    static void write(ServerMessage message, ByteBuffer out) {
-        out.put(encoded(message));
-    }
-
-    private static byte[] encoded(ServerMessage message) {
+    private static void write(ServerMessage message, ByteBuffer out) {
         var writer = new JuteWriter();
         int begin = writer.beginBuffer();
         ClientCodec.writeMessage(message, writer);
         writer.endBuffer(begin);
-        return writer.toByteArray();
+        out.put(writer.toByteArray());
     }
 }

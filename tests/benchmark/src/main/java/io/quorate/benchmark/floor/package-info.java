@@ -6,7 +6,7 @@
 /// It runs as a separate process, like the other servers. It assumes that every znode that is read has the data of
 /// {@link io.quorate.benchmark.load.Znodes#content}.
 ///
-/// Its figures are not a goal. They show how much of a real server's time is unavoidable.
+/// Its figures show how much of a real server's time is unavoidable.
 @NullMarked
 package io.quorate.benchmark.floor;
 

@@ -1,20 +1,11 @@
 package io.quorate.benchmark.load;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.SessionId;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
-import io.quorate.protocol.client.ConnectRequest;
-import io.quorate.protocol.client.ConnectResponse;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -26,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// One client's pipelined connection and session. Used by one thread; nothing blocks after {@link #open}. Thousands
 /// of connections share the buffers of their thread, so each keeps only leftover bytes between calls.
 final class Connection implements AutoCloseable {
-    private static final int HANDSHAKE_LIMIT_BYTES = 1024;
 
     /// The reply header: int xid, long zxid, int error.
     private static final int HEADER_BYTES = 16;
@@ -40,11 +30,6 @@ final class Connection implements AutoCloseable {
         /// @param bytes the maximum size of a request or reply
         Buffers(int bytes) {
             this(ByteBuffer.allocateDirect(bytes), ByteBuffer.allocateDirect(bytes));
-        }
-
-        /// For a single client with small requests.
-        static Buffers small() {
-            return new Buffers(2 * RequestSource.MAX_FRAME_BYTES);
         }
     }
 
@@ -90,20 +75,13 @@ final class Connection implements AutoCloseable {
             @Nullable TlsLayer tls) {}
 
     /// Connects and sends a connect request. Blocks for at most the reply timeout.
-    ///
-    /// @param from the local address; null for the default
-    static Connecting connect(Endpoint server, @Nullable InetAddress from, Load.Timeouts timeouts) throws IOException {
+    static Connecting connect(Endpoint server) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            if (from != null) {
-                // Allows ports in TIME_WAIT to be reused.
-                channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-                channel.bind(new InetSocketAddress(from, 0));
-            }
-            channel.socket().connect(server.address(), timeouts.replyTimeoutMillis());
-            channel.socket().setSoTimeout(timeouts.replyTimeoutMillis());
-            ByteBuffer connectRequest = ByteBuffer.wrap(connectRequest(timeouts));
+            channel.socket().connect(server.address(), Load.REPLY_TIMEOUT_MILLIS);
+            channel.socket().setSoTimeout(Load.REPLY_TIMEOUT_MILLIS);
+            ByteBuffer connectRequest = ByteBuffer.wrap(Frames.NEW_SESSION);
             if (server.keys() == null) {
                 channel.write(connectRequest);
                 return new Connecting(server, channel, null);
@@ -117,17 +95,6 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /// The frame of a connect request for a new session.
-    static byte[] connectRequest(Load.Timeouts timeouts) {
-        var connectRequest = new JuteWriter();
-        int begin = connectRequest.beginBuffer();
-        ClientCodec.writeConnectRequest(
-                new ConnectRequest(0, new Zxid(0), timeouts.sessionMillis(), SessionId.NONE, new byte[16], true, false),
-                connectRequest);
-        connectRequest.endBuffer(begin);
-        return connectRequest.toByteArray();
-    }
-
     /// Waits for the connect response. Blocks for at most the reply timeout.
     static Connection open(Connecting connecting, Selector selector, Buffers buffers) throws IOException {
         try {
@@ -135,28 +102,11 @@ final class Connection implements AutoCloseable {
             InputStream answer = tls == null
                     ? connecting.channel().socket().getInputStream()
                     : new ByteArrayInputStream(tls.readFirstRecord());
-            awaitSession(connecting.server(), new DataInputStream(answer));
+            Frames.readSession(connecting.server(), new DataInputStream(answer));
             return new Connection(connecting, selector, buffers);
         } catch (IOException | RuntimeException e) {
             connecting.channel().close();
             throw e;
-        }
-    }
-
-    static void awaitSession(Endpoint server, DataInputStream answer) throws IOException {
-        try {
-            int length = answer.readInt();
-            if (length < 0 || length > HANDSHAKE_LIMIT_BYTES) {
-                throw new LoadFailure(server + " answered the handshake with a frame of " + length + " bytes");
-            }
-            ConnectResponse response = ClientCodec.readConnectResponse(answer.readNBytes(length));
-            if (response.timeoutMillis() <= 0) {
-                throw new LoadFailure(server + " refused a new session");
-            }
-        } catch (EOFException e) {
-            throw new LoadFailure(server + " closed the connection instead of opening a session", e);
-        } catch (SocketTimeoutException e) {
-            throw new LoadFailure(server + " did not answer the handshake in time", e);
         }
     }
 
@@ -176,14 +126,13 @@ final class Connection implements AutoCloseable {
         return nextXid - firstUnanswered;
     }
 
-    /// Whether requests are in flight or the work is in the middle of a sequence.
     boolean busy() {
-        return inFlight() > 0 || work.unfinished();
+        return inFlight() > 0;
     }
 
     /// Sends requests until `limit` are in flight, no more are available or due, or the socket is full.
     ///
-    /// @param timeIsUp whether the time is up; only unfinished sequences continue then
+    /// @param timeIsUp whether the time is up; only overdue requests are sent then
     void send(int limit, boolean timeIsUp) throws IOException {
         if (unsent.hasRemaining() && !flush(unsent)) {
             return;
@@ -208,7 +157,7 @@ final class Connection implements AutoCloseable {
     private boolean encode(int limit, boolean timeIsUp, ByteBuffer out) {
         // One clock reading serves all requests of a write; encoding them takes nanoseconds.
         long now = System.nanoTime();
-        while (inFlight() < limit && (schedule.isDue(now, timeIsUp) || work.unfinished())) {
+        while (inFlight() < limit && schedule.isDue(now, timeIsUp)) {
             if (out.remaining() < RequestSource.MAX_FRAME_BYTES) {
                 return true;
             }
@@ -280,10 +229,6 @@ final class Connection implements AutoCloseable {
     private void onReply(ByteBuffer in, int at, int length, long now) throws LoadFailure {
         int replyXid = in.getInt(at);
         int xid = replyXid == ClientCodec.PING_XID ? firstUnanswered : replyXid;
-        if (xid == ClientCodec.NOTIFICATION_XID) {
-            work.onWatchEvent();
-            return;
-        }
         int errorCode = in.getInt(at + ERROR_AT);
         if (xid != firstUnanswered || inFlight() == 0) {
             throw new LoadFailure(server + " answered xid " + xid + ", but "
@@ -291,9 +236,7 @@ final class Connection implements AutoCloseable {
         }
         long due = dueAt[xid & (dueAt.length - 1)];
         firstUnanswered++;
-        if (errorCode != 0 && work.acceptsError(xid - firstOfWork, errorCode)) {
-            stats.recordSuccess(now - due);
-        } else if (errorCode != 0) {
+        if (errorCode != 0) {
             stats.recordError(ErrorCode.of(errorCode) + " (" + errorCode + ")");
         } else if (!work.accepts(xid - firstOfWork, in, at + HEADER_BYTES, length - HEADER_BYTES)) {
             stats.recordError("not an answer to its request");

@@ -1,5 +1,7 @@
 package io.quorate.benchmark.load;
 
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// All clients of a measurement, divided among threads with one {@link Load} each.
 public final class Generator implements AutoCloseable {
@@ -20,11 +24,6 @@ public final class Generator implements AutoCloseable {
 
     /// Opens `clients` sessions, round-robin over the servers, starting with the first.
     public static Generator connect(List<Endpoint> servers, int clients, int threads) throws IOException {
-        return connect(servers, clients, threads, Load.Timeouts.DEFAULT);
-    }
-
-    public static Generator connect(List<Endpoint> servers, int clients, int threads, Load.Timeouts timeouts)
-            throws IOException {
         int used = Math.min(threads, clients);
         var generator = new Generator(used);
         var connecting = new ArrayList<Future<Load>>();
@@ -33,7 +32,7 @@ public final class Generator implements AutoCloseable {
             int own = first(thread + 1, used, clients) - first;
             var rotated = new ArrayList<>(servers);
             Collections.rotate(rotated, -first);
-            connecting.add(generator.threads.submit(() -> Load.connect(rotated, own, timeouts)));
+            connecting.add(generator.threads.submit(() -> Load.connect(rotated, own)));
         }
         try {
             for (Future<Load> each : connecting) {
@@ -51,12 +50,20 @@ public final class Generator implements AutoCloseable {
         return (int) ((long) thread * clients / threads);
     }
 
-    /// Like {@link Load#run}, with one work per client, in the order of connection. Blocks.
-    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos) throws IOException {
-        return run(works, inFlight, 0, sendNanos);
+    /// Opens sessions, sends all requests of each, and closes the sessions. Fails if a reply is an error.
+    ///
+    /// @param activity for the message of a failure
+    public static void complete(
+            String activity, Endpoint server, int clients, int inFlight, IntFunction<RequestSource> ofClient)
+            throws IOException {
+        try (Load load = Load.connect(List.of(server), clients)) {
+            load.run(IntStream.range(0, clients).mapToObj(ofClient).toList(), inFlight, Load.UNTIL_EXHAUSTED)
+                    .requireNoErrors("errors while " + activity);
+            load.sendToAll(Load.CLOSE_SESSION);
+        }
     }
 
-    /// Like {@link Load#run} with a fixed rate.
+    /// Like {@link Load#run}, with one work per client, in the order of connection. Blocks.
     public LoadStats run(List<? extends RequestSource> works, int inFlight, double perSecond, long sendNanos)
             throws IOException {
         var running = new ArrayList<Future<LoadStats>>();
@@ -93,10 +100,17 @@ public final class Generator implements AutoCloseable {
         }
     }
 
+    /// Returns when the server of each client has applied all earlier writes.
+    public void sync() throws IOException {
+        for (Load load : loads) {
+            load.sendToAll(new Request.PathOnly(OpCode.SYNC, "/"));
+        }
+    }
+
     /// Closes all sessions, so that none expires during the next measurement. No request may follow.
     public void closeSessions() throws IOException {
         for (Load load : loads) {
-            load.closeSessions();
+            load.sendToAll(Load.CLOSE_SESSION);
         }
     }
 

@@ -3,11 +3,13 @@ package io.quorate.benchmark.load;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntSupplier;
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,13 +20,15 @@ public final class LargeTree {
     private static final int CHILDREN = 1000;
     private static final int PARENT_DIGITS = 6;
     private static final int DIGITS = 9;
+    private static final int FILLING_CLIENTS = 20;
+    private static final int FILLING_IN_FLIGHT = 50;
     private static final byte[] CONTENT =
             Arrays.copyOf("one of many".getBytes(StandardCharsets.US_ASCII), Znodes.CONTENT_BYTES);
 
     private LargeTree() {}
 
     /// The path of the znode with this number, from 0.
-    public static String path(int number) {
+    private static String path(int number) {
         return parent(number) + String.format("/%0" + DIGITS + "d", number);
     }
 
@@ -32,83 +36,46 @@ public final class LargeTree {
         return ROOT + String.format("/%0" + PARENT_DIGITS + "d", number / CHILDREN);
     }
 
-    /// Creates the root and the parents, which must exist before {@link #fill}.
-    public static Script parents(int znodes) {
-        return new Script(Stream.concat(
-                        Stream.of(ROOT),
-                        IntStream.iterate(0, first -> first < znodes, first -> first + CHILDREN)
-                                .mapToObj(LargeTree::parent))
-                .map(Znodes::create)
-                .iterator());
+    /// Creates the tree.
+    public static void create(Endpoint leader, int znodes) throws IOException {
+        Stream<String> parents = IntStream.iterate(0, first -> first < znodes, first -> first + CHILDREN)
+                .mapToObj(LargeTree::parent);
+        Stream<Request> creates = Stream.concat(Stream.of(ROOT), parents).map(Znodes::create);
+        Generator.complete("creating the parents", leader, 1, FILLING_IN_FLIGHT, _ -> new Script(creates.iterator()));
+        Generator.complete(
+                "filling the tree",
+                leader,
+                FILLING_CLIENTS,
+                FILLING_IN_FLIGHT,
+                client -> fill(client * znodes / FILLING_CLIENTS, (client + 1) * znodes / FILLING_CLIENTS));
     }
 
     /// Creates the znodes from `first` to `end`, exclusive.
-    public static RequestSource fill(int first, int end) {
+    private static RequestSource fill(int first, int end) {
         var create = new Request.Create(OpCode.CREATE, path(0), CONTENT, List.copyOf(Acl.OPEN), 0, 0);
-        return new Numbered(create, new byte[0], Integer.BYTES + path(0).length(), new InOrder(first, end));
-    }
-
-    /// Sets a watch on each znode, in order.
-    public static RequestSource watch(int znodes) {
-        return reads(true, new InOrder(0, znodes));
+        return new Numbered(create, new byte[0], Integer.BYTES + path(0).length(), end - first, sent -> first + sent);
     }
 
     /// Endless getData requests for random znodes.
     public static RequestSource get(int znodes, int seed) {
-        return reads(false, new RandomOrder(znodes, seed));
-    }
-
-    private static RequestSource reads(boolean watch, IntSupplier order) {
         byte[] start = ByteBuffer.allocate(Integer.BYTES + CONTENT.length)
                 .putInt(CONTENT.length)
                 .put(CONTENT)
                 .array();
-        return new Numbered(
-                new Request.Watchable(OpCode.GET_DATA, path(0), watch), start, start.length + Znodes.STAT_BYTES, order);
+        var get = new Request.Watchable(OpCode.GET_DATA, path(0), false);
+        return new Numbered(get, start, start.length + Znodes.STAT_BYTES, Integer.MAX_VALUE, atRandom(znodes, seed));
     }
 
-    /// Endless setData requests for random znodes.
-    public static RequestSource set(int znodes, int seed) {
-        return new Numbered(
-                new Request.SetData(path(0), CONTENT, -1),
-                new byte[0],
-                Znodes.STAT_BYTES,
-                new RandomOrder(znodes, seed));
-    }
-
-    private static final class InOrder implements IntSupplier {
-        private final int end;
-        private int next;
-
-        private InOrder(int first, int end) {
-            next = first;
-            this.end = end;
-        }
-
-        @Override
-        public int getAsInt() {
-            return next < end ? next++ : -1;
-        }
+    /// `count` setData requests for random znodes.
+    public static RequestSource set(int znodes, int seed, int count) {
+        var set = new Request.SetData(path(0), CONTENT, -1);
+        return new Numbered(set, new byte[0], Znodes.STAT_BYTES, count, atRandom(znodes, seed));
     }
 
     /// Deterministic for a seed, so that all servers get the same requests.
-    private static final class RandomOrder implements IntSupplier {
-        private final int znodes;
-        private int state;
-
-        private RandomOrder(int znodes, int seed) {
-            this.znodes = znodes;
-            state = seed + 1;
-        }
-
-        @Override
-        public int getAsInt() {
-            // Marsaglia's xorshift: cheap, and consecutive znodes are far apart in the tree.
-            state ^= state << 13;
-            state ^= state >>> 17;
-            state ^= state << 5;
-            return (int) (((state & 0xffff_ffffL) * znodes) >>> 32);
-        }
+    private static IntUnaryOperator atRandom(int znodes, int seed) {
+        var random = new SplittableRandom(seed);
+        return _ -> random.nextInt(znodes);
     }
 
     /// Repeats one request with a different znode each time.
@@ -120,22 +87,25 @@ public final class LargeTree {
         private final Template template;
         private final ByteBuffer start;
         private final int bytes;
-        private final IntSupplier order;
+        private final int count;
+        private final IntUnaryOperator order;
+        private int sent;
 
-        /// @param order supplies the number of the next znode, or a negative number at the end
-        private Numbered(Request request, byte[] start, int bytes, IntSupplier order) {
+        /// @param order returns the number of the next znode, given the number of requests so far
+        private Numbered(Request request, byte[] start, int bytes, int count, IntUnaryOperator order) {
             template = Template.of(request);
             this.start = ByteBuffer.wrap(start);
             this.bytes = bytes;
+            this.count = count;
             this.order = order;
         }
 
         @Override
         public boolean next(int xid, ByteBuffer out) {
-            int number = order.getAsInt();
-            if (number < 0) {
+            if (sent == count) {
                 return false;
             }
+            int number = order.applyAsInt(sent++);
             int at = out.position();
             template.put(xid, out);
             PARENT.put(out, at, number / CHILDREN);

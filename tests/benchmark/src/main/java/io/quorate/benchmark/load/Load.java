@@ -5,14 +5,12 @@ import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.net.InetAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /// Connections to the servers of an ensemble, driven by the caller's thread.
 public final class Load implements AutoCloseable {
@@ -26,50 +24,37 @@ public final class Load implements AutoCloseable {
     /// Below ZooKeeper's accept backlog of 50. A connection beyond the backlog is retried only after a second.
     private static final int CONNECTS_AT_ONCE = 32;
 
-    private static final int CONNECTIONS_PER_ADDRESS = 20_000;
     private static final int SELECT_TIMEOUT_MILLIS = 100;
     private static final long POLL_NANOS = 100_000;
 
-    /// @param sessionMillis the session timeout
-    /// @param replyTimeoutMillis the run fails if requests are in flight and no reply arrives for this long
-    public record Timeouts(int sessionMillis, int replyTimeoutMillis) {
-        /// 40 s is the maximum session timeout with the benchmark's `tickTime`.
-        static final Timeouts DEFAULT = new Timeouts(40_000, 15_000);
-    }
+    /// The maximum session timeout with the benchmark's `tickTime`.
+    static final int SESSION_MILLIS = 40_000;
+
+    /// A run fails if requests are in flight and no reply arrives for this long.
+    static final int REPLY_TIMEOUT_MILLIS = 15_000;
+
+    static final Request CLOSE_SESSION = new Request.Bare(OpCode.CLOSE_SESSION);
 
     private final Selector selector;
-    private final Connection.Buffers buffers;
+    private final Connection.Buffers buffers = new Connection.Buffers(BUFFER_BYTES);
     private final List<Connection> connections = new ArrayList<>();
     private int firstBusy;
     private long nextDue;
 
-    private final int replyTimeoutMillis;
-
-    private Load(Selector selector, Connection.Buffers buffers, int replyTimeoutMillis) {
+    private Load(Selector selector) {
         this.selector = selector;
-        this.buffers = buffers;
-        this.replyTimeoutMillis = replyTimeoutMillis;
     }
 
     /// Opens `count` sessions, round-robin over the servers, starting with the first.
     public static Load connect(List<Endpoint> servers, int count) throws IOException {
-        return connect(servers, count, Timeouts.DEFAULT);
-    }
-
-    static Load connect(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException {
-        return connect(servers, count, timeouts, new Connection.Buffers(BUFFER_BYTES));
-    }
-
-    static Load connect(List<Endpoint> servers, int count, Timeouts timeouts, Connection.Buffers buffers)
-            throws IOException {
-        var load = new Load(Selector.open(), buffers, timeouts.replyTimeoutMillis());
+        var load = new Load(Selector.open());
         try {
             long pingedAt = System.nanoTime();
             while (load.connections.size() < count) {
-                load.openSessions(servers, Math.min(CONNECTS_AT_ONCE, count - load.connections.size()), timeouts);
+                load.openSessions(servers, Math.min(CONNECTS_AT_ONCE, count - load.connections.size()));
                 // The first sessions must not expire while the last ones connect.
-                if (System.nanoTime() - pingedAt > TimeUnit.MILLISECONDS.toNanos(timeouts.sessionMillis() / 4)) {
-                    load.sendToAll(OpCode.PING);
+                if (System.nanoTime() - pingedAt > TimeUnit.MILLISECONDS.toNanos(SESSION_MILLIS / 4)) {
+                    load.sendToAll(new Request.Bare(OpCode.PING));
                     pingedAt = System.nanoTime();
                 }
             }
@@ -81,11 +66,11 @@ public final class Load implements AutoCloseable {
     }
 
     /// Opens several sessions at once, so that the server needs only one flush for them.
-    private void openSessions(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException {
+    private void openSessions(List<Endpoint> servers, int count) throws IOException {
         var connecting = new ArrayList<Connection.Connecting>();
         try {
             for (int i = connections.size(); connecting.size() < count; i++) {
-                connecting.add(Connection.connect(servers.get(i % servers.size()), sourceAddress(i), timeouts));
+                connecting.add(Connection.connect(servers.get(i % servers.size())));
             }
             for (Connection.Connecting each : connecting) {
                 connections.add(Connection.open(each, selector, buffers));
@@ -98,21 +83,8 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    /// One source address has too few ports for all connections, so later ones bind to other addresses in
-    /// 127.0.0.0/8. The first connections do not bind, because the kernel then reuses ports sooner.
-    private static @Nullable InetAddress sourceAddress(int connection) throws IOException {
-        int address = connection / CONNECTIONS_PER_ADDRESS;
-        return address == 0 ? null : InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) (1 + address)});
-    }
-
-    /// Closes all sessions, so that none expires during the next measurement. No request may follow.
-    void closeSessions() throws IOException {
-        sendToAll(OpCode.CLOSE_SESSION);
-    }
-
-    private void sendToAll(OpCode op) throws IOException {
-        List<Script> once =
-                connections.stream().map(_ -> Script.of(new Request.Bare(op))).toList();
+    void sendToAll(Request request) throws IOException {
+        List<Script> once = connections.stream().map(_ -> Script.of(request)).toList();
         run(once, 1, UNTIL_EXHAUSTED);
     }
 
@@ -141,7 +113,9 @@ public final class Load implements AutoCloseable {
             Schedule schedule = perSecond == 0 ? Schedule.AT_ONCE : rate.of(i, connections.size());
             connections.get(i).begin(works.get(i), inFlight, schedule, stats);
         }
-        sendAll(inFlight, false);
+        for (Connection connection : connections) {
+            connection.send(inFlight, false);
+        }
         long lastReply = begin;
         firstBusy = 0;
         nextDue = 0;
@@ -154,9 +128,9 @@ public final class Load implements AutoCloseable {
                 serve(inFlight, now - begin >= sendNanos);
             } else if (Thread.currentThread().isInterrupted()) {
                 throw new LoadFailure("interrupted");
-            } else if (now - lastReply > TimeUnit.MILLISECONDS.toNanos(replyTimeoutMillis)) {
+            } else if (now - lastReply > TimeUnit.MILLISECONDS.toNanos(REPLY_TIMEOUT_MILLIS)) {
                 long waiting = connections.stream().filter(Connection::busy).count();
-                throw new LoadFailure("no server has answered for " + replyTimeoutMillis + " ms, and " + waiting
+                throw new LoadFailure("no server has answered for " + REPLY_TIMEOUT_MILLIS + " ms, and " + waiting
                         + " of " + connections.size() + " clients are waiting");
             }
             if (perSecond > 0) {
@@ -185,12 +159,6 @@ public final class Load implements AutoCloseable {
             firstBusy++;
         }
         return firstBusy < connections.size();
-    }
-
-    private void sendAll(int inFlight, boolean timeIsUp) throws IOException {
-        for (Connection connection : connections) {
-            connection.send(inFlight, timeIsUp);
-        }
     }
 
     /// A request whose connection is at its limit is sent when a reply arrives.

@@ -9,8 +9,4 @@ public final class LoadFailure extends IOException {
     public LoadFailure(String message) {
         super(message);
     }
-
-    LoadFailure(String message, Exception cause) {
-        super(message, cause);
-    }
 }

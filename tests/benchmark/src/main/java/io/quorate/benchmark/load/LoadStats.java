@@ -46,10 +46,6 @@ public final class LoadStats {
         return Map.copyOf(errors);
     }
 
-    public long errorCount() {
-        return errors.values().stream().mapToLong(Long::longValue).sum();
-    }
-
     /// @param description the start of the failure's message, which ends with the errors
     public void requireNoErrors(String description) throws LoadFailure {
         if (!errors.isEmpty()) {

@@ -6,10 +6,8 @@ import java.util.List;
 
 /// Cycles through a list of requests endlessly, and checks the replies.
 public final class Repeated implements RequestSource {
-    private final List<Request> requests;
     private final List<Template> templates;
     private final List<Expected> expected;
-    private final int group;
     private int next;
 
     /// A body of `bytes` bytes that begins with `start`.
@@ -22,22 +20,10 @@ public final class Repeated implements RequestSource {
     public record Exchange(Request request, byte[] start, int bytes) {}
 
     public Repeated(List<Exchange> exchanges) {
-        this(exchanges, 1);
-    }
-
-    /// @param group the number of consecutive requests that belong together; a run never ends within a group
-    public Repeated(List<Exchange> exchanges, int group) {
-        this.group = group;
-        requests = exchanges.stream().map(Exchange::request).toList();
-        templates = requests.stream().map(Template::of).toList();
+        templates = exchanges.stream().map(Exchange::request).map(Template::of).toList();
         expected = exchanges.stream()
                 .map(exchange -> new Expected(ByteBuffer.wrap(exchange.start()), exchange.bytes()))
                 .toList();
-    }
-
-    /// The requests of one cycle.
-    public List<Request> requests() {
-        return requests;
     }
 
     @Override
@@ -45,11 +31,6 @@ public final class Repeated implements RequestSource {
         templates.get(next).put(xid, out);
         next = next + 1 == templates.size() ? 0 : next + 1;
         return true;
-    }
-
-    @Override
-    public boolean unfinished() {
-        return next % group != 0;
     }
 
     @Override

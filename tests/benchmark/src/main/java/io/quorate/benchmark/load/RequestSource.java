@@ -9,7 +9,7 @@ public interface RequestSource {
 
     /// Appends the next request to `out`, length first.
     ///
-    /// @return false if there is none; the next message from the server then causes another call
+    /// @return false if there is none
     boolean next(int xid, ByteBuffer out);
 
     /// Checks a successful reply to request `number`, counted from 0. The body is the `bytes` bytes of `in` from
@@ -17,18 +17,4 @@ public interface RequestSource {
     ///
     /// @return whether the reply fits the request
     boolean accepts(int number, ByteBuffer in, int at, int bytes);
-
-    /// Whether this error is an expected reply to request `number`.
-    default boolean acceptsError(int number, int errorCode) {
-        return false;
-    }
-
-    /// A watch has fired.
-    default void onWatchEvent() {}
-
-    /// Whether the work is in the middle of a sequence. It then continues even if the time is up or nothing is in
-    /// flight.
-    default boolean unfinished() {
-        return false;
-    }
 }

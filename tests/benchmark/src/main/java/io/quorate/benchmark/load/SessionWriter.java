@@ -4,9 +4,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
-import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
@@ -18,7 +16,6 @@ import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One session that writes its own znode again and again. After a disconnect it resumes the session and repeats the
@@ -32,7 +29,6 @@ final class SessionWriter implements Callable<Void> {
     /// Short, because a server may lose a connect request when it changes its role.
     private static final int HANDSHAKE_MILLIS = 1_000;
 
-    private static final int MAX_REPLY_BYTES = 1024;
     private static final int UNKNOWN = -1;
 
     private record Write(long firstAttemptNanos, boolean retried) {
@@ -126,12 +122,8 @@ final class SessionWriter implements Callable<Void> {
 
         private void handshake() throws IOException {
             socket.setSoTimeout(HANDSHAKE_MILLIS);
-            var request = new ConnectRequest(0, lastZxid, SESSION_MILLIS, session, password, true, false);
-            sendFrame(frame -> ClientCodec.writeConnectRequest(request, frame));
-            ConnectResponse response = ClientCodec.readConnectResponse(readFrame());
-            if (response.timeoutMillis() <= 0) {
-                throw new LoadFailure(server + " says that the session has expired");
-            }
+            out.write(Frames.connect(lastZxid, SESSION_MILLIS, session, password));
+            ConnectResponse response = Frames.readSession(server, in);
             session = response.session();
             password = response.password();
             socket.setSoTimeout(SILENCE_MILLIS);
@@ -156,7 +148,7 @@ final class SessionWriter implements Callable<Void> {
 
         private void closeSession() {
             try {
-                send(new Request.Bare(OpCode.CLOSE_SESSION));
+                send(Load.CLOSE_SESSION);
                 nextReply();
             } catch (IOException _) {
                 // A server may close the connection before it replies.
@@ -164,7 +156,7 @@ final class SessionWriter implements Callable<Void> {
         }
 
         private ClientCodec.ReplyFrame nextReply() throws IOException {
-            ClientCodec.ReplyFrame reply = ClientCodec.readReply(readFrame());
+            ClientCodec.ReplyFrame reply = ClientCodec.readReply(Frames.read(server, in));
             answeredXid++;
             if (reply.xid() != answeredXid) {
                 throw new LoadFailure(server + " answered xid " + reply.xid() + ", but " + answeredXid + " was next");
@@ -175,25 +167,7 @@ final class SessionWriter implements Callable<Void> {
 
         private void send(Request request) throws IOException {
             lastXid++;
-            sendFrame(frame -> ClientCodec.writeRequest(lastXid, request, frame));
-        }
-
-        private void sendFrame(Consumer<JuteWriter> content) throws IOException {
-            var frame = new JuteWriter();
-            int begin = frame.beginBuffer();
-            content.accept(frame);
-            frame.endBuffer(begin);
-            out.write(frame.toByteArray());
-        }
-
-        private byte[] readFrame() throws IOException {
-            int length = in.readInt();
-            if (length < 0 || length > MAX_REPLY_BYTES) {
-                throw new LoadFailure(server + " sent a frame of " + length + " bytes");
-            }
-            byte[] frame = new byte[length];
-            in.readFully(frame);
-            return frame;
+            out.write(Frames.request(lastXid, request));
         }
     }
 }

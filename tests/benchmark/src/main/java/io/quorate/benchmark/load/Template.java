@@ -1,7 +1,6 @@
 package io.quorate.benchmark.load;
 
 import io.quorate.model.OpCode;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import java.nio.ByteBuffer;
@@ -25,11 +24,7 @@ final class Template {
     }
 
     static Template of(Request request) {
-        var out = new JuteWriter();
-        int begin = out.beginBuffer();
-        ClientCodec.writeRequest(0, request, out);
-        out.endBuffer(begin);
-        return new Template(out.toByteArray(), request.op() == OpCode.PING);
+        return new Template(Frames.request(0, request), request.op() == OpCode.PING);
     }
 
     void put(int xid, ByteBuffer out) {

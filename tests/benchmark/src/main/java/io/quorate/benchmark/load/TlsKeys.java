@@ -1,13 +1,14 @@
 package io.quorate.benchmark.load;
 
-import java.io.File;
+import io.quorate.harness.Command;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -26,29 +27,12 @@ public record TlsKeys(Path file, KeyManagerFactory keyManagers, TrustManagerFact
     /// @param directory is created if necessary
     public static TlsKeys create(Path directory) throws IOException {
         Path file = Files.createDirectories(directory).resolve("keys.p12");
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-keyalg",
-                        "EC",
-                        "-groupname",
-                        "secp256r1",
-                        "-dname",
-                        "CN=benchmark",
-                        "-alias",
-                        KEY_ALIAS,
-                        "-storepass",
-                        PASSWORD,
-                        "-keystore",
-                        file.toString())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .start();
-        byte[] output = keytool.getInputStream().readAllBytes();
-        if (!Files.exists(file)) {
-            throw new IOException("keytool failed: " + new String(output, StandardCharsets.UTF_8).strip());
-        }
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        var command = new ArrayList<>(List.of(keytool, "-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
+        command.addAll(List.of("-dname", "CN=benchmark", "-alias", KEY_ALIAS));
+        command.addAll(List.of("-storepass", PASSWORD, "-keystore", file.toString()));
+        String _ = Command.of(command).in(directory).run().succeeded();
         return of(file);
     }
 

@@ -12,7 +12,6 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,14 +20,6 @@ import java.util.stream.Stream;
 public final class Znodes {
     public static final int CONTENT_BYTES = 100;
     public static final int STAT_BYTES = 68;
-
-    /// The number of children in the `children` workload.
-    public static final int MANY = 1000;
-
-    private static final int EPHEMERAL = 1;
-
-    /// The header of the first result in the reply to a multi.
-    private static final int RESULT_HEADER_BYTES = 9;
 
     /// The bytes of a reply before its body.
     private static final int BEFORE_BODY_BYTES = 16;
@@ -72,61 +63,10 @@ public final class Znodes {
                 body.length);
     }
 
-    public static Repeated.Exchange exists(String path) {
-        return new Repeated.Exchange(new Request.Watchable(OpCode.EXISTS, path, false), new byte[0], STAT_BYTES);
-    }
-
-    public static Repeated.Exchange set(String path) {
-        return set(path, CONTENT_BYTES);
-    }
-
     /// @param bytes the size of the data
     public static Repeated.Exchange set(String path, int bytes) {
         byte[] data = Arrays.copyOf(content(path), bytes);
         return new Repeated.Exchange(new Request.SetData(path, data, -1), new byte[0], STAT_BYTES);
-    }
-
-    /// One multi that sets all znodes.
-    public static Repeated.Exchange setAll(List<String> paths) {
-        List<Request> sets = paths.stream()
-                .map(path -> (Request) new Request.SetData(path, content(path), -1))
-                .toList();
-        var result = new Response.Result(OpCode.SET_DATA, ErrorCode.OK, new Response.StatOnly(STAT));
-        byte[] body = body(new Response.Multi(Collections.nCopies(sets.size(), result)));
-        return new Repeated.Exchange(
-                new Request.Multi(OpCode.MULTI, sets), Arrays.copyOf(body, RESULT_HEADER_BYTES), body.length);
-    }
-
-    public static Repeated.Exchange createEphemeral(String path) {
-        byte[] body = body(new Response.Path(path));
-        return new Repeated.Exchange(
-                new Request.Create(OpCode.CREATE, path, content(path), List.copyOf(Acl.OPEN), EPHEMERAL, 0),
-                body,
-                body.length);
-    }
-
-    public static Repeated.Exchange sync(String path) {
-        byte[] body = body(new Response.Path(path));
-        return new Repeated.Exchange(new Request.PathOnly(OpCode.SYNC, path), body, body.length);
-    }
-
-    public static Repeated.Exchange delete(String path) {
-        return new Repeated.Exchange(new Request.Delete(path, -1), new byte[0], 0);
-    }
-
-    /// getChildren of a znode with {@link #MANY} children. Their order is not checked.
-    public static Repeated.Exchange listMany(String parent) {
-        byte[] body = manyNames();
-        return new Repeated.Exchange(
-                new Request.Watchable(OpCode.GET_CHILDREN, parent, false),
-                Arrays.copyOf(body, Integer.BYTES),
-                body.length);
-    }
-
-    /// The body of the reply to {@link #listMany}.
-    public static byte[] manyNames() {
-        return body(new Response.Names(
-                IntStream.range(0, MANY).mapToObj(Integer::toString).toList()));
     }
 
     static byte[] body(Response response) {

@@ -1,11 +1,8 @@
 package io.quorate.benchmark.recipes;
 
+import io.quorate.benchmark.recipes.RecipeClient.Instance;
 import java.io.IOException;
-import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -21,8 +18,6 @@ import org.apache.curator.x.discovery.ServiceType;
 import org.apache.curator.x.discovery.details.InstanceSerializer;
 import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.apache.curator.x.discovery.details.ServiceCacheListener;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 
 /// A session of Curator. It gets every saving that an application could make: it does not track the ensemble's
 /// configuration, does not look up its own address, and shares one serializer, which is costly to create.
@@ -30,16 +25,11 @@ final class CuratorClient implements RecipeClient {
     private static final InstanceSerializer<Void> JSON = new JsonInstanceSerializer<>(Void.class);
 
     private final CuratorFramework curator;
-    private final boolean caches;
     private final Mutex mutex;
     private final ServiceDiscovery<Void> discovery;
 
-    /// Starts its thread with the first task.
-    private final ExecutorService queries = Executors.newSingleThreadExecutor();
-
-    private CuratorClient(CuratorFramework curator, boolean caches) {
+    private CuratorClient(CuratorFramework curator) {
         this.curator = curator;
-        this.caches = caches;
         mutex = new Mutex(curator);
         discovery = ServiceDiscoveryBuilder.builder(Void.class)
                 .client(curator)
@@ -48,8 +38,7 @@ final class CuratorClient implements RecipeClient {
                 .build();
     }
 
-    /// @param caches whether {@link #watch} uses a `ServiceCache`
-    static CuratorClient connect(String server, boolean caches) throws Exception {
+    static CuratorClient connect(String server) throws Exception {
         int timeoutMillis = Math.toIntExact(SESSION_TIMEOUT.toMillis());
         CuratorFramework curator = CuratorFrameworkFactory.builder()
                 .connectString(server)
@@ -65,7 +54,7 @@ final class CuratorClient implements RecipeClient {
             curator.close();
             throw new IOException("Curator cannot connect to " + server);
         }
-        var client = new CuratorClient(curator, caches);
+        var client = new CuratorClient(curator);
         client.discovery.start();
         return client;
     }
@@ -110,11 +99,6 @@ final class CuratorClient implements RecipeClient {
 
     @Override
     public Instances watch(Runnable changed) throws Exception {
-        if (!caches) {
-            var requery = new Requery(changed);
-            requery.query();
-            return () -> converted(requery.instances);
-        }
         ServiceCache<Void> cache = discovery.serviceCacheBuilder().name(SERVICE).build();
         // The listener does not call getInstances(), which would copy all instances for each event.
         cache.addListener(new ServiceCacheListener() {
@@ -127,50 +111,13 @@ final class CuratorClient implements RecipeClient {
             public void stateChanged(CuratorFramework client, ConnectionState state) {}
         });
         cache.start();
-        return () -> converted(cache.getInstances());
-    }
-
-    private static List<Instance> converted(Collection<ServiceInstance<Void>> instances) {
-        return instances.stream()
+        return () -> cache.getInstances().stream()
                 .map(instance -> new Instance(instance.getId(), instance.getAddress(), instance.getPort()))
                 .toList();
     }
 
-    /// The watch is set again when a query begins, so all changes during a query cause only one more.
-    private final class Requery implements Watcher {
-        private final Runnable changed;
-        private volatile Collection<ServiceInstance<Void>> instances = List.of();
-
-        Requery(Runnable changed) {
-            this.changed = changed;
-        }
-
-        void query() throws Exception {
-            curator.getChildren().usingWatcher(this).forPath(REGISTRY + "/" + SERVICE);
-            instances = discovery.queryForInstances(SERVICE);
-            changed.run();
-        }
-
-        @Override
-        public void process(WatchedEvent event) {
-            if (event.getType() == Event.EventType.NodeChildrenChanged && !queries.isShutdown()) {
-                queries.execute(() -> {
-                    try {
-                        query();
-                    } catch (Exception e) {
-                        // The view stays wrong, which fails the measurement.
-                        if (!queries.isShutdown()) {
-                            System.err.println("queryForInstances failed: " + e);
-                        }
-                    }
-                });
-            }
-        }
-    }
-
     @Override
     public void close() {
-        queries.shutdownNow();
         CloseableUtils.closeQuietly(discovery);
         curator.close();
     }

@@ -7,9 +7,7 @@ public enum Library {
     /// The recipes of `quorate-client`.
     QUORATE,
     /// `InterProcessMutex`, and `ServiceDiscovery` with a `ServiceCache`.
-    CURATOR,
-    /// Curator without a cache: a consumer watches the children and calls `queryForInstances` after a change.
-    CURATOR_REQUERY;
+    CURATOR;
 
     /// Each client knows only one of the servers. Otherwise the libraries would choose at random, and the number of
     /// clients at the leader would differ from run to run.
@@ -18,8 +16,7 @@ public enum Library {
             String server = servers.get(number % servers.size());
             return switch (this) {
                 case QUORATE -> QuorateClient.connect(server);
-                case CURATOR -> CuratorClient.connect(server, true);
-                case CURATOR_REQUERY -> CuratorClient.connect(server, false);
+                case CURATOR -> CuratorClient.connect(server);
             };
         };
     }

@@ -47,7 +47,7 @@ final class LockContest implements Scenario {
         round.ending = true;
         threads.await();
         long cpuNanos = Scenario.clientsCpuNanos() - cpuBefore;
-        return new Measurement(round.handovers.get(), (double) nanos / timed, cpuNanos, 0, round.errors);
+        return new Measurement(round.handovers.get(), (double) nanos / timed, cpuNanos, round.errors);
     }
 
     private static final class Round {

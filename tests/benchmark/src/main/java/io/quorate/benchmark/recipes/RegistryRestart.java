@@ -5,7 +5,6 @@ import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.harness.Eventually;
-import io.quorate.model.Stat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,9 +31,6 @@ final class RegistryRestart implements Scenario {
     private static final int RESTARTING_ONE_IN = 10;
     private static final int INSTANCES_PER_SHARED_SESSION = 100;
     private static final long QUIET_NANOS = Duration.ofMillis(100).toNanos();
-
-    /// The length of the frame, the reply header, the type, the state, and the length of the path.
-    private static final int EVENT_BYTES_WITHOUT_PATH = 4 + 16 + 4 + 4 + 4;
 
     private final RecipeClient.Connector connector;
     private final Client inspector;
@@ -116,7 +112,7 @@ final class RegistryRestart implements Scenario {
         long cpuNanos = Scenario.clientsCpuNanos() - cpuBefore;
         Map<String, Long> errors = verify(truth);
         long nanos = lastChange() - start;
-        return new Measurement(1, (double) nanos, cpuNanos, neededBytes(restarted), errors);
+        return new Measurement(1, (double) nanos, cpuNanos, errors);
     }
 
     /// Compares the views only when none has changed for a while, so that polling takes no CPU time from the clients.
@@ -146,19 +142,6 @@ final class RegistryRestart implements Scenario {
         return Set.copyOf(ids).equals(truth.stream().map(Instance::id).collect(Collectors.toSet()))
                 ? Map.of()
                 : Map.of(WRONG_ZNODES, 1L);
-    }
-
-    /// For each consumer and restarted instance: the events of the deletion and the creation, and the data.
-    private long neededBytes(List<Instance> restarted) throws InterruptedException {
-        long bytes = 0;
-        for (Instance instance : restarted) {
-            String path = PARENT + "/" + instance.id();
-            bytes += 2L * (EVENT_BYTES_WITHOUT_PATH + path.length());
-            bytes += Client.await(inspector.exists(path, false))
-                    .map(Stat::dataLength)
-                    .orElse(0);
-        }
-        return bytes * consumers.size();
     }
 
     @Override

@@ -1,82 +1,51 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
-import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
-import io.quorate.harness.Mode;
+import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.IntStream;
 
 /// The number of clients, and the servers that they connect to.
 ///
 /// @param clients the number of connections, each with its own session
 /// @param inFlight the requests in flight per connection
-record ClientLayout(EnsembleSpec spec, int clients, int inFlight, Placement placement) {
-    enum Placement {
-        LEADER,
-        FOLLOWER,
-        OBSERVER,
-        /// Evenly over all servers.
-        SPREAD;
+public record ClientLayout(EnsembleSpec spec, int clients, int inFlight, Placement placement) {
+    public enum Placement {
+        LEADER("at the leader"),
+        FOLLOWER("at a follower"),
+        SPREAD("spread over the servers");
 
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
+        private final String text;
+
+        Placement(String text) {
+            this.text = text;
         }
     }
 
-    static ClientLayout standalone(int clients, int inFlight) {
-        return new ClientLayout(EnsembleSpec.STANDALONE, clients, inFlight, Placement.LEADER);
+    /// Other clients at the same servers.
+    ClientLayout with(int otherClients, int otherInFlight) {
+        return new ClientLayout(spec, otherClients, otherInFlight, placement);
     }
 
-    /// A copy with a tree of this size.
-    ClientLayout withTree(int znodes) {
-        return new ClientLayout(spec.sizedFor(znodes), clients, inFlight, placement);
-    }
-
-    /// A copy whose servers start the threads for this many processors.
-    ClientLayout withProcessors(int count) {
-        return new ClientLayout(spec.withProcessors(count), clients, inFlight, placement);
-    }
-
-    static ClientLayout atLeader(int clients, int inFlight) {
-        return new ClientLayout(EnsembleSpec.ENSEMBLE, clients, inFlight, Placement.LEADER);
-    }
-
-    static ClientLayout spread(int clients, int inFlight) {
-        return new ClientLayout(EnsembleSpec.ENSEMBLE, clients, inFlight, Placement.SPREAD);
-    }
-
-    List<Endpoint> servers(Ensemble ensemble) throws EnsembleFailure {
+    List<Endpoint> servers(Ensemble ensemble) throws IOException {
+        List<Endpoint> servers = ensemble.followersFirst();
         return switch (placement) {
-            case LEADER -> List.of(ensemble.leader());
-            case FOLLOWER -> List.of(ensemble.first(Mode.FOLLOWER));
-            case OBSERVER -> List.of(ensemble.first(Mode.OBSERVER));
-            case SPREAD -> ensemble.followersFirst();
+            case LEADER -> List.of(servers.getLast());
+            case FOLLOWER -> List.of(servers.getFirst());
+            case SPREAD -> servers;
         };
     }
 
-    /// The same clients on other servers.
-    ClientLayout on(EnsembleSpec another, Placement place) {
-        return new ClientLayout(another, clients, inFlight, place);
-    }
-
-    /// The suffix of the workload's name: `50x20`, `1`, `30x20-spread`.
-    String suffix() {
-        return clients
-                + (inFlight == 1 ? "" : "x" + inFlight)
-                + (placement == Placement.LEADER ? "" : "-" + placement.text())
-                + (spec.znodes() == 0 ? "" : "-of-" + spec.znodes());
+    /// The paths of the clients' parent znodes.
+    List<String> parents(String prefix) {
+        return IntStream.range(0, clients).mapToObj(client -> prefix + client).toList();
     }
 
     String text() {
         String who = clients == 1 ? "1 client" : clients + " clients";
         String how = inFlight == 1 ? ", one at a time" : " with " + inFlight + " in flight each";
-        String name = placement == Placement.OBSERVER
-                ? "an observer"
-                : placement == Placement.FOLLOWER ? "a follower" : "the leader";
-        String place =
-                spec.servers() == 1 ? "" : placement == Placement.SPREAD ? ", spread over the servers" : ", at " + name;
-        return who + how + ", " + spec + place;
+        return who + how + ", " + spec + (spec.servers() == 1 ? "" : ", " + placement.text);
     }
 }

@@ -4,24 +4,17 @@ import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerProcesses;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
-import io.quorate.benchmark.load.Endpoint;
-import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
-import io.quorate.benchmark.load.Load;
-import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.recipes.Library;
 import io.quorate.benchmark.recipes.ScenarioProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The running servers of one implementation. There is at most one ensemble at a time.
 public final class Deployment {
-    private static final int FILLING_CLIENTS = 20;
-    private static final int FILLING_IN_FLIGHT = 50;
 
     private final ServerUnderTest candidate;
     private final ServerProcesses processes;
@@ -48,10 +41,6 @@ public final class Deployment {
         return version;
     }
 
-    ServerProcesses processes() {
-        return processes;
-    }
-
     int generatorThreads() {
         return generatorThreads;
     }
@@ -72,38 +61,17 @@ public final class Deployment {
         running = started;
         version = started.version();
         if (wanted.znodes() > 0) {
-            fill(started.leader(), wanted.znodes());
+            LargeTree.create(started.leader(), wanted.znodes());
             started.awaitIdle();
         }
         spec = wanted;
         return started;
     }
 
-    /// Creates a {@link LargeTree}.
-    static void fill(Endpoint leader, int znodes) throws IOException {
-        try (Generator first = Generator.connect(List.of(leader), 1, 1)) {
-            first.run(List.of(LargeTree.parents(znodes)), FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED)
-                    .requireNoErrors("errors while filling the tree");
-            first.closeSessions();
-        }
-        try (Generator clients = Generator.connect(List.of(leader), FILLING_CLIENTS, 1)) {
-            List<RequestSource> works = IntStream.range(0, FILLING_CLIENTS)
-                    .mapToObj(client -> LargeTree.fill(firstZnodeOf(client, znodes), firstZnodeOf(client + 1, znodes)))
-                    .toList();
-            clients.run(works, FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED)
-                    .requireNoErrors("errors while filling the tree");
-            clients.closeSessions();
-        }
-    }
-
-    private static int firstZnodeOf(int client, int znodes) {
-        return (int) ((long) client * znodes / FILLING_CLIENTS);
-    }
-
-    /// Replaces the running servers with new ones, which the caller must start.
-    Ensemble prepare(EnsembleSpec wanted) throws IOException {
+    /// Replaces the running servers with a standalone one, which the caller must start.
+    Ensemble prepare(ServerUnderTest installation, List<String> jvmOptions) throws IOException {
         discard();
-        Ensemble prepared = new Ensemble(candidate, wanted, processes);
+        Ensemble prepared = new Ensemble(installation, EnsembleSpec.STANDALONE, jvmOptions, processes);
         running = prepared;
         return prepared;
     }

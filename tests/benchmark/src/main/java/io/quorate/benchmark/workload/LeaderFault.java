@@ -1,6 +1,7 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.Fault;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.Endpoint;
@@ -10,12 +11,10 @@ import io.quorate.benchmark.load.RetryingWriters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /// What the clients of two followers notice when their leader fails. Each round has one fault, after which the former
 /// leader is killed and started again.
@@ -36,54 +35,21 @@ public record LeaderFault(Fault fault) implements Workload {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int ATTEMPTS = 3;
 
-    public static List<LeaderFault> all() {
-        return Stream.of(Fault.values()).map(LeaderFault::new).toList();
-    }
-
-    @Override
-    public String name() {
-        return "failover-" + fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /// Completes "the leader ...".
-    public String event() {
-        return switch (fault) {
-            case STOPPED -> "is stopped (TERM)";
-            case KILLED -> "is killed";
-            case FROZEN -> "is frozen (STOP)";
-            case PARTITIONED -> "is partitioned";
-            case DISK_HANGS -> "has a hanging disk";
-        };
-    }
-
     @Override
     public String description() {
-        return "failover: the leader of 3 servers " + event() + ", " + CLIENTS + " clients at the followers with "
+        return "failover: the leader of 3 servers " + fault.event + ", " + CLIENTS + " clients at the followers with "
                 + IN_FLIGHT + " writes in flight each";
     }
 
     @Override
-    public Map<Quantity, Goal> goals() {
-        int longestMillis = switch (fault) {
-            case STOPPED -> 100;
-            case KILLED -> 250;
-            case FROZEN, PARTITIONED, DISK_HANGS -> 1500;
-        };
-        return Map.of(
-                Quantity.CUT_OFF, Goal.absolute(0),
-                Quantity.FAILED_WRITES, Goal.absolute(0),
-                Quantity.LONGEST_WRITE, Goal.absolute(longestMillis));
-    }
-
-    @Override
-    public boolean supportsEtcd() {
-        return true;
+    public boolean supports(ServerUnderTest candidate) {
+        return !(candidate instanceof ServerUnderTest.Floor);
     }
 
     /// Includes one election. Servers that have just run another of these workloads need nothing more.
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
-        if (fault == Fault.STOPPED || !deployment.isRunning(fault.spec())) {
+        if (fault == Fault.STOPPED || !deployment.isRunning(EnsembleSpec.ENSEMBLE)) {
             observe(deployment, Fault.KILLED, duration);
         }
     }
@@ -101,7 +67,7 @@ public record LeaderFault(Fault fault) implements Workload {
     }
 
     private RetryingWriters.Result observe(Deployment deployment, Fault inflicted, Duration before) throws IOException {
-        Ensemble ensemble = deployment.servers(fault.spec());
+        Ensemble ensemble = deployment.servers(EnsembleSpec.ENSEMBLE);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<RetryingWriters.Result> result = tryOnce(deployment.candidate(), ensemble, inflicted, before);
             if (result.isPresent()) {
@@ -109,7 +75,7 @@ public record LeaderFault(Fault fault) implements Workload {
             }
             System.err.println("  " + deployment.candidate().name() + " changed its leader before the fault");
         }
-        throw new LoadFailure(name() + ": the leader changed " + ATTEMPTS + " times without a fault");
+        throw new LoadFailure("the leader changed " + ATTEMPTS + " times without a fault");
     }
 
     /// Empty if the leader changed before the fault, so that the clients were not at the followers.

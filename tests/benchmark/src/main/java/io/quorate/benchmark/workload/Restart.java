@@ -2,13 +2,12 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
-import io.quorate.benchmark.load.FirstReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
 /// Kills and restarts a standalone server with a large tree, and measures the time until its first reply.
-record Restart(String name, EnsembleSpec spec, Map<Quantity, Goal> goals) implements Workload {
+public record Restart(EnsembleSpec spec) implements Workload {
     @Override
     public String description() {
         return String.format(
@@ -29,13 +28,7 @@ record Restart(String name, EnsembleSpec spec, Map<Quantity, Goal> goals) implem
     public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.servers(spec);
         server.killAll();
-        long begin = System.nanoTime();
-        server.launch();
-        FirstReply.toRead(server.addresses());
-        return new Outcome(
-                Map.of(
-                        Quantity.TIME, (System.nanoTime() - begin) / 1e6,
-                        Quantity.CPU, server.cpuNanos() / 1e6),
-                Map.of());
+        long nanos = server.launchUntilFirstReply();
+        return new Outcome(Map.of(Quantity.TIME, nanos / 1e6, Quantity.CPU, server.cpuNanos() / 1e6), Map.of());
     }
 }

@@ -8,14 +8,9 @@ import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.SessionChurn;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 
 /// Clients repeatedly connect to a standalone server, open a session, close it and disconnect.
-record Sessions(int clients) implements Workload {
-    @Override
-    public String name() {
-        return "sessions-" + clients;
-    }
+public record Sessions(int clients) implements Workload {
 
     @Override
     public String description() {
@@ -23,13 +18,8 @@ record Sessions(int clients) implements Workload {
     }
 
     @Override
-    public Map<Quantity, Goal> goals() {
-        return Map.of(Quantity.OPERATIONS, Goal.ofApache(3), Quantity.SERVER_CPU, Goal.ofApache(1 / 3.0));
-    }
-
-    @Override
     public boolean supports(ServerUnderTest candidate) {
-        return true;
+        return !(candidate instanceof ServerUnderTest.Etcd);
     }
 
     @Override
@@ -37,6 +27,6 @@ record Sessions(int clients) implements Workload {
         Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         Usage before = server.usage();
         LoadStats stats = SessionChurn.run(server.leader(), clients, duration.toNanos());
-        return SteadyLoad.outcome(stats, server.usage().minus(before));
+        return new Outcome(SteadyLoad.figures(stats, server.usage().minus(before)), stats.errors());
     }
 }

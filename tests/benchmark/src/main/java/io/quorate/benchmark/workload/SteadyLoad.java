@@ -1,6 +1,7 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.ensemble.ThreadTimes;
 import io.quorate.benchmark.ensemble.Usage;
@@ -10,7 +11,6 @@ import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Script;
 import io.quorate.benchmark.load.Znodes;
-import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// Clients that send the same traffic continuously. A measurement creates the znodes, runs the traffic and deletes
 /// the znodes; only the traffic is measured.
-record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goals) implements Workload {
+public record SteadyLoad(Traffic traffic, ClientLayout layout) implements Workload {
     /// The fastest requests met no pause of a JVM, disk or CPU, so they show the cost of the protocol.
     private static final double UNDISTURBED_PERCENT = 10;
 
@@ -43,39 +43,24 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
     private static final Duration WARM_UP_SLICE = Duration.ofSeconds(2);
 
     @Override
-    public String name() {
-        return layout.spec().prefix() + traffic.name() + "-" + layout.suffix();
-    }
-
-    @Override
     public String description() {
-        return traffic.name() + ", " + layout.text();
+        return traffic.text() + ", " + layout.text();
     }
 
     @Override
     public boolean supports(ServerUnderTest candidate) {
-        if (measuresThreads()) {
+        EnsembleSpec spec = layout.spec();
+        if (spec.processors() > 0) {
             return candidate instanceof ServerUnderTest.Quorate;
         }
-        return !(candidate instanceof ServerUnderTest.Floor) || !(layout.spec().isFarApart() || traffic.needsTree());
-    }
-
-    @Override
-    public boolean supportsEtcd() {
-        return !measuresThreads() && new EtcdSteadyLoad(traffic, layout).isPossible();
-    }
-
-    private boolean measuresThreads() {
-        return layout.spec().processors() > 0;
+        return Workload.super.supports(candidate) || (!spec.isFarApart() && spec.znodes() == 0);
     }
 
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
         int clients = Math.max(layout.clients(), WARM_UP_CLIENTS);
         int inFlight = Math.max(layout.inFlight(), WARM_UP_IN_FLIGHT / clients);
-        var warmUpLayout =
-                new ClientLayout(layout.spec(), clients, Math.min(inFlight, traffic.maxInFlight()), layout.placement());
-        var steady = new SteadyLoad(traffic, warmUpLayout, goals);
+        var steady = new SteadyLoad(traffic, layout.with(clients, inFlight));
         int times = deployment.isRunning(layout.spec()) ? 1 : FIRST_WARM_UP;
         // Starting the servers and filling a large tree do not count as warm-up time.
         deployment.servers(layout.spec());
@@ -98,72 +83,47 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
     /// @param perSecond as for {@link Load#run}
     Outcome measure(Deployment deployment, Duration duration, double perSecond) throws IOException {
         Ensemble ensemble = deployment.servers(layout.spec());
-        String prefix = "/benchmark-" + deployment.newNumber() + "-";
-        prepare(ensemble, "setting up", client -> setUp(prefix + client));
-        List<RequestSource> works = each(client -> traffic.work(new Traffic.Place(prefix, client, layout.clients())));
+        List<String> parents = layout.parents("/benchmark-" + deployment.newNumber() + "-");
+        prepare(
+                ensemble,
+                "setting up",
+                client -> traffic.znodes(parents.get(client)).stream().map(Znodes::create));
+        List<RequestSource> works = IntStream.range(0, layout.clients())
+                .mapToObj(client -> traffic.work(layout, client, parents.get(client)))
+                .toList();
         Outcome outcome;
         try (Generator clients =
                 Generator.connect(layout.servers(ensemble), layout.clients(), deployment.generatorThreads())) {
             // A follower may not have applied the creates yet.
-            clients.run(each(_ -> Script.of(new Request.PathOnly(OpCode.SYNC, "/"))), 1, Load.UNTIL_EXHAUSTED);
+            clients.sync();
             Usage before = ensemble.usage();
             LoadStats stats = clients.run(works, layout.inFlight(), perSecond, duration.toNanos());
-            outcome = withRoundTrips(
-                    outcome(stats, ensemble.usage().minus(before)), stats.percentileNanos(UNDISTURBED_PERCENT));
+            Map<Quantity, Double> figures = figures(stats, ensemble.usage().minus(before));
+            if (layout.spec().isFarApart()) {
+                double millis = stats.percentileNanos(UNDISTURBED_PERCENT) / 1e6;
+                figures.put(Quantity.ROUND_TRIPS, millis / layout.spec().roundTripMillis());
+            }
+            outcome = new Outcome(figures, stats.errors());
             clients.closeSessions();
         }
         if (outcome.errors().isEmpty()) {
             // This is also a check: a parent can be deleted only if it has no unexpected children.
-            prepare(ensemble, "cleaning up", client -> cleanUp(prefix + client, works.get(client)));
+            prepare(ensemble, "cleaning up", client -> traffic.cleanUp(parents.get(client), works.get(client)));
         }
         return outcome;
     }
 
-    /// A few clients at the leader do the set-up and clean-up for all: thousands would slow each other down.
+    /// A few clients at the leader do the set-up and clean-up for all.
     private void prepare(Ensemble ensemble, String what, IntFunction<Stream<Request>> ofClient) throws IOException {
         int setupClients = Math.min(layout.clients(), SETUP_CLIENTS);
-        try (Generator few = Generator.connect(List.of(ensemble.leader()), setupClients, 1)) {
-            List<Script> scripts = IntStream.range(0, setupClients)
-                    .mapToObj(first -> IntStream.iterate(
-                                    first, client -> client < layout.clients(), client -> client + setupClients)
-                            .boxed()
-                            .flatMap(ofClient::apply))
-                    .map(requests -> new Script(requests.iterator()))
-                    .toList();
-            few.run(scripts, SETUP_IN_FLIGHT, Load.UNTIL_EXHAUSTED).requireNoErrors(name() + ": errors while " + what);
-            few.closeSessions();
-        }
-    }
-
-    private <T> List<T> each(IntFunction<T> ofClient) {
-        return IntStream.range(0, layout.clients()).mapToObj(ofClient).toList();
-    }
-
-    private Stream<Request> setUp(String parent) {
-        return Stream.concat(Stream.of(parent), traffic.znodes(parent).stream()).map(Znodes::create);
-    }
-
-    private Stream<Request> cleanUp(String parent, RequestSource work) {
-        return Stream.of(
-                        traffic.undo(work),
-                        Znodes.deleteAll(traffic.znodes(parent)),
-                        Stream.<Request>of(new Request.Delete(parent, -1)))
-                .flatMap(requests -> requests);
-    }
-
-    /// Round trips are meaningful only with one request in flight.
-    private Outcome withRoundTrips(Outcome outcome, long undisturbedNanos) {
-        if (!layout.spec().isFarApart() || layout.inFlight() > 1) {
-            return outcome;
-        }
-        var figures = new EnumMap<Quantity, Double>(outcome.figures());
-        int millis = layout.spec().distance().roundTripMillis();
-        figures.put(Quantity.ROUND_TRIPS, undisturbedNanos / 1e6 / millis);
-        return new Outcome(figures, outcome.errors());
+        Generator.complete(what, ensemble.leader(), setupClients, SETUP_IN_FLIGHT, first -> {
+            IntStream own = IntStream.range(0, layout.clients()).filter(client -> client % setupClients == first);
+            return new Script(own.boxed().flatMap(ofClient::apply).iterator());
+        });
     }
 
     /// Combines the clients' and the servers' counters for the same interval.
-    static Outcome outcome(LoadStats stats, Usage used) {
+    static Map<Quantity, Double> figures(LoadStats stats, Usage used) {
         double operations = Math.max(1, stats.operations());
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
         figures.put(Quantity.OPERATIONS, stats.operations() * 1e9 / stats.elapsedNanos());
@@ -182,6 +142,6 @@ record SteadyLoad(Traffic traffic, ClientLayout layout, Map<Quantity, Goal> goal
         figures.put(Quantity.P99, stats.percentileNanos(99) / 1e6);
         figures.put(Quantity.P999, stats.percentileNanos(99.9) / 1e6);
         figures.put(Quantity.MAX, stats.maxNanos() / 1e6);
-        return new Outcome(figures, stats.errors());
+        return figures;
     }
 }

@@ -3,29 +3,16 @@ package io.quorate.benchmark.workload;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 
 /// One benchmark case.
 public interface Workload {
-    /// The name for `--only`.
-    String name();
 
     /// A one-line description.
     String description();
 
-    /// The goals, for the quantities that have one.
-    default Map<Quantity, Goal> goals() {
-        return Map.of();
-    }
-
-    /// Whether the workload has a client for etcd.
-    default boolean supportsEtcd() {
-        return false;
-    }
-
-    /// Whether this server of ZooKeeper's protocol can run the workload.
+    /// Whether this server can run the workload.
     default boolean supports(ServerUnderTest candidate) {
-        return !(candidate instanceof ServerUnderTest.Floor);
+        return candidate instanceof ServerUnderTest.Quorate || candidate instanceof ServerUnderTest.Apache;
     }
 
     /// A limit on the rounds, for slow workloads with stable results.

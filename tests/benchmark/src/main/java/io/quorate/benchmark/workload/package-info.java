@@ -1,6 +1,6 @@
 /// The workloads: kinds of traffic, and events such as start, restart and failover.
 ///
-/// {@link Workloads} lists them all. Most are {@link SteadyLoad}, and differ in their {@link Traffic} and their
+/// Most are {@link SteadyLoad}, and differ in their {@link Traffic} and their
 /// {@link ClientLayout}. A workload gets its servers from a {@link Deployment} and returns an {@link Outcome}. It
 /// knows nothing about rounds or other implementations, and it leaves the tree unchanged.
 ///

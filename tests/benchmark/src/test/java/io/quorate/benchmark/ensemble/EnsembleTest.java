@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.benchmark.load.Endpoint;
-import io.quorate.benchmark.load.FirstReply;
+import io.quorate.benchmark.load.Generator;
+import io.quorate.benchmark.load.Script;
+import io.quorate.benchmark.load.Znodes;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +20,8 @@ final class EnsembleTest {
             Ensemble ensemble = Ensemble.start(floor, EnsembleSpec.ENSEMBLE, processes);
             assertThat(ensemble.leader()).isEqualTo(ensemble.addresses().getFirst());
             for (Endpoint server : ensemble.followersFirst()) {
-                FirstReply.toWrite(List.of(server));
+                Generator.complete("writing", server, 1, 1, _ -> Script.of(Znodes.create("/a")));
+                assertThat(server.serves(60_000)).isTrue();
             }
             ensemble.discard();
             assertThat(directory.resolve("run")).isEmptyDirectory();
@@ -30,7 +33,7 @@ final class EnsembleTest {
         try (var processes = new ServerProcesses(directory.resolve("run"), 20_000, 29_999)) {
             assertThatThrownBy(() ->
                             Ensemble.start(new ServerUnderTest.Floor("nowhere"), EnsembleSpec.STANDALONE, processes))
-                    .isInstanceOf(EnsembleFailure.class)
+                    .isInstanceOf(IOException.class)
                     .hasMessageContainingAll("server 1 has exited", "FloorMain");
         }
     }

@@ -3,8 +3,7 @@ package io.quorate.benchmark.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,13 +32,10 @@ final class SystemCountersTest {
 
     @Test
     void aProcessThatHasExitedIsNamed() throws Exception {
-        Process ended = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--version")
-                .redirectOutput(new File("/dev/null"))
-                .start();
+        Process ended = new ProcessBuilder("true").start();
         ended.waitFor();
         assertThatThrownBy(() -> SystemCounters.cpuTime(List.of(ended.toHandle())))
-                .isInstanceOf(EnsembleFailure.class)
+                .isInstanceOf(IOException.class)
                 .hasMessage("process " + ended.pid() + " has exited");
     }
 }

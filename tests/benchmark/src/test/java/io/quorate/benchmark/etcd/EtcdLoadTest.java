@@ -63,7 +63,7 @@ final class EtcdLoadTest {
                 success(atRevision(7)),
                 success(new Message(ByteBuffer.wrap(new byte[] {0x0a, 0x7f}))),
                 new Success(new byte[2]));
-        EtcdCall read = EtcdCall.like(Znodes.get("/a").request()).orElseThrow();
+        EtcdCall read = EtcdCall.like(Znodes.get("/a").request());
         try (var member = new ScriptedMember(1, replies::get)) {
             LoadStats stats =
                     run(member, Collections.nCopies(replies.size(), read).iterator(), 1);
@@ -103,11 +103,5 @@ final class EtcdLoadTest {
                     .containsExactly("0000000008" + "0a022f61" + "12022f62", "0000000004" + "08091001", "0000000000");
             assertThatThrownBy(() -> keys.delete(3)).hasMessageContainingAll("deleting 4 keys", WRONG);
         }
-    }
-
-    @Test
-    void requestsWithoutAnEquivalentAreNotTranslated() {
-        assertThat(EtcdCall.like(Znodes.exists("/a").request())).isEmpty();
-        assertThat(EtcdCall.like(Znodes.createEphemeral("/a").request())).isEmpty();
     }
 }

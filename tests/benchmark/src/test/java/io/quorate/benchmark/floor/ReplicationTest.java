@@ -35,9 +35,6 @@ final class ReplicationTest {
         public void append(ByteBuffer bytes) {
             flushes.add(StandardCharsets.US_ASCII.decode(bytes).toString());
         }
-
-        @Override
-        public void close() {}
     }
 
     private record Member(Role role, Memory log, Selector selector) {

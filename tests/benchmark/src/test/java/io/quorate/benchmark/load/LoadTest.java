@@ -11,6 +11,7 @@ import io.quorate.protocol.client.ServerMessage;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -104,8 +105,7 @@ final class LoadTest {
                 Load load = Load.connect(List.of(server.address()), 1)) {
             LoadStats stats = load.run(List.of(times(100, GET)), 5, Load.UNTIL_EXHAUSTED);
             assertThat(stats.operations()).isEqualTo(90);
-            assertThat(stats.errorCount()).isEqualTo(10);
-            assertThat(stats.errors()).containsEntry("NO_NODE (-101)", 10L);
+            assertThat(stats.errors()).isEqualTo(Map.of("NO_NODE (-101)", 10L));
         }
     }
 
@@ -163,16 +163,6 @@ final class LoadTest {
             // Holds on a slow machine too, because overdue requests are still sent.
             assertThat(stats.operations()).isEqualTo(200);
             assertThat(stats.errors()).isEmpty();
-        }
-    }
-
-    @Test
-    void anUnfinishedSequenceIsCompleted() throws Exception {
-        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
-                Load load = Load.connect(List.of(server.address()), 1)) {
-            var get = new Repeated.Exchange(GET, new byte[0], 4 + 100 + 68);
-            var pairs = new Repeated(List.of(get, get), 2);
-            assertThat(load.run(List.of(pairs), 3, 1).operations() % 2).isZero();
         }
     }
 

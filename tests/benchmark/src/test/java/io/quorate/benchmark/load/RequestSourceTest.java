@@ -48,12 +48,11 @@ final class RequestSourceTest {
     }
 
     @Test
-    void limitedWorkEndsAfterSoManyRequestsOrWithTheWorkItself() {
-        var endless = new Limited(LargeTree.set(1000, 0), 2);
-        next(endless, 1);
-        next(endless, 2);
-        assertThat(endless.next(3, out)).isFalse();
-        assertThat(new Limited(Script.of(), 2).next(1, out)).isFalse();
+    void randomWritesEndAfterSoManyRequests() {
+        var writes = LargeTree.set(1000, 0, 2);
+        next(writes, 1);
+        next(writes, 2);
+        assertThat(writes.next(3, out)).isFalse();
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
@@ -126,11 +125,7 @@ final class ScriptedServer implements AutoCloseable {
     }
 
     private static void send(ServerMessage message, DataOutputStream out) throws IOException {
-        var writer = new JuteWriter();
-        int begin = writer.beginBuffer();
-        ClientCodec.writeMessage(message, writer);
-        writer.endBuffer(begin);
-        out.write(writer.toByteArray());
+        out.write(Frames.of(writer -> ClientCodec.writeMessage(message, writer)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.apache.ApacheServer;
 import io.quorate.benchmark.load.LoadFailure;
+import io.quorate.benchmark.recipes.RecipeClient.Instance;
 import io.quorate.harness.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class ScenariosTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"QUORATE", "CURATOR"})
+    @EnumSource
     void everyContenderGetsTheLock(Library library) throws Exception {
         try (var contest = new LockContest(connector(library), 3)) {
             Measurement measured = contest.measure(BRIEF);
@@ -60,9 +61,6 @@ final class ScenariosTest {
             Measurement measured = registry.measure(BRIEF);
             assertThat(measured.errors()).isEmpty();
             assertThat(measured.nanosPerOperation()).isPositive();
-            assertThat(measured.neededBytes())
-                    .as("for two consumers: two events of 85 bytes, and the JSON of one instance")
-                    .isBetween(2L * (170 + 150), 2L * (170 + 300));
         }
     }
 

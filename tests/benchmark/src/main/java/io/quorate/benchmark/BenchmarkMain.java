@@ -226,7 +226,6 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
 
     private static final class InvalidOption extends Exception {
-        private static final long serialVersionUID = 1L;
 
         InvalidOption(String message) {
             super(message);

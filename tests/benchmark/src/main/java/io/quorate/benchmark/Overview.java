@@ -1,14 +1,11 @@
 package io.quorate.benchmark;
 
-import static io.quorate.benchmark.workload.Quantity.CLIENTS_CPU;
-import static io.quorate.benchmark.workload.Quantity.CLIENT_CPU;
 import static io.quorate.benchmark.workload.Quantity.CPU;
 import static io.quorate.benchmark.workload.Quantity.MAX;
 import static io.quorate.benchmark.workload.Quantity.OPERATIONS;
 import static io.quorate.benchmark.workload.Quantity.P50;
 import static io.quorate.benchmark.workload.Quantity.P999;
 import static io.quorate.benchmark.workload.Quantity.RESIDENT;
-import static io.quorate.benchmark.workload.Quantity.SENT;
 import static io.quorate.benchmark.workload.Quantity.SERVER_CPU;
 import static io.quorate.benchmark.workload.Quantity.TIME;
 
@@ -55,12 +52,7 @@ final class Overview {
 
     private static final List<Line> RECIPES = List.of(
             new Line("lock: handovers per second", "recipe-lock", OPERATIONS),
-            new Line("lock: CPU time of the servers per handover, µs", "recipe-lock", SERVER_CPU),
-            new Line("lock: CPU time of the clients per handover, µs", "recipe-lock", CLIENT_CPU),
-            new Line("registry: until all views are right, ms", "recipe-registry-small", TIME),
-            new Line("registry: CPU time of the servers, ms", "recipe-registry-small", CPU),
-            new Line("registry: CPU time of the clients, ms", "recipe-registry-small", CLIENTS_CPU),
-            new Line("registry: sent to the clients, MB", "recipe-registry-small", SENT));
+            new Line("registry: until all views are right, ms", "recipe-registry-small", TIME));
 
     private static final List<Line> MEMORY = List.of(
             new Line("just started", "memory-empty", RESIDENT),

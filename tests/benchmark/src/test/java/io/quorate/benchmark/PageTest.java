@@ -196,13 +196,12 @@ final class PageTest {
     @Test
     void lockAndRegistryShareATable(@TempDir Path directory) throws Exception {
         var samples = new ArrayList<>(busy("recipe-lock", 400, 100));
-        samples.addAll(samples("recipe-registry-small", Quantity.SENT, 20, 40));
+        samples.addAll(samples("recipe-registry-small", Quantity.TIME, 20, 40));
         assertThat(page(directory, samples))
                 .content()
                 .contains(
                         "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) |",
-                        "| registry: sent to the clients, MB | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |")
-                .doesNotContain("until all views");
+                        "| registry: until all views are right, ms | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |");
     }
 
     @Test

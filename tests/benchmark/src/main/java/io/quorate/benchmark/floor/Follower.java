@@ -2,24 +2,20 @@ package io.quorate.benchmark.floor;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /// Forwards its clients' writes to the leader, and acknowledges all proposals that have arrived with one flush.
-final class Follower implements Role {
+final class Follower extends Role {
     private static final long RETRY_MILLIS = 10;
 
-    private final Log log;
-    private final GrowingBuffer forwarded = new GrowingBuffer();
     private final GrowingBuffer proposals = new GrowingBuffer();
     private final Peer leader;
-    private long addedBytes;
     private long flushedBytes;
 
     /// Waits until the leader listens.
     Follower(InetSocketAddress leader, Log log) throws IOException, InterruptedException {
-        this.log = log;
+        super(log);
         this.leader = new Peer(connect(leader), proposals);
     }
 
@@ -35,39 +31,28 @@ final class Follower implements Role {
     }
 
     @Override
-    public String mode() {
+    String mode() {
         return "follower";
     }
 
     @Override
-    public void register(Selector selector) throws IOException {
+    void register(Selector selector) throws IOException {
         leader.register(selector);
     }
 
     @Override
-    public void add(ByteBuffer in, int at, int length) {
-        forwarded.put(in, at, length);
-        addedBytes += length;
-    }
-
-    @Override
-    public long addedBytes() {
-        return addedBytes;
-    }
-
-    @Override
-    public long committedBytes() {
+    long committedBytes() {
         return leader.receivedMark();
     }
 
     @Override
-    public void send() throws IOException {
-        leader.send(flushedBytes, forwarded.content());
-        forwarded.clear();
+    void send() throws IOException {
+        leader.send(flushedBytes, batch.content());
+        batch.clear();
     }
 
     @Override
-    public void flush() throws IOException {
+    void flush() throws IOException {
         if (proposals.size() > 0) {
             log.append(proposals.content());
             flushedBytes += proposals.size();

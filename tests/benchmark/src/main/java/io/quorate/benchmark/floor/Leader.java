@@ -10,12 +10,9 @@ import java.util.List;
 /// Proposes its own writes and the forwarded ones in batches, and flushes each batch in parallel with the followers.
 /// It collects the next batch until a majority has flushed this one. A commit travels with the next proposal if that
 /// is ready. Without followers, it is a standalone server.
-final class Leader implements Role {
-    private final Log log;
-    private final GrowingBuffer batch = new GrowingBuffer();
+final class Leader extends Role {
     private final List<Link> followers = new ArrayList<>();
     private final Progress own = new Progress();
-    private long addedBytes;
     private long proposedBytes;
     private boolean mustFlush;
     private boolean awaitsQuorum;
@@ -33,7 +30,7 @@ final class Leader implements Role {
     private record Link(Peer peer, Progress forwarded) {}
 
     Leader(Log log) {
-        this.log = log;
+        super(log);
     }
 
     /// Waits until all `followers` have connected.
@@ -46,35 +43,24 @@ final class Leader implements Role {
     }
 
     @Override
-    public String mode() {
+    String mode() {
         return followers.isEmpty() ? "standalone" : "leader";
     }
 
     @Override
-    public void register(Selector selector) throws IOException {
+    void register(Selector selector) throws IOException {
         for (Link follower : followers) {
             follower.peer().register(selector);
         }
     }
 
     @Override
-    public void add(ByteBuffer in, int at, int length) {
-        batch.put(in, at, length);
-        addedBytes += length;
-    }
-
-    @Override
-    public long addedBytes() {
-        return addedBytes;
-    }
-
-    @Override
-    public long committedBytes() {
+    long committedBytes() {
         return own.committedBytes;
     }
 
     @Override
-    public void send() throws IOException {
+    void send() throws IOException {
         commitWithQuorum();
         ByteBuffer proposal = !awaitsQuorum && batch.size() > 0 ? propose() : Peer.NO_WRITES;
         for (Link follower : followers) {
@@ -84,7 +70,7 @@ final class Leader implements Role {
 
     private ByteBuffer propose() {
         proposedBytes += batch.size();
-        own.proposedBytes = addedBytes;
+        own.proposedBytes = addedBytes();
         for (Link follower : followers) {
             follower.forwarded().proposedBytes = follower.peer().receivedBytes();
         }
@@ -94,7 +80,7 @@ final class Leader implements Role {
     }
 
     @Override
-    public void flush() throws IOException {
+    void flush() throws IOException {
         if (mustFlush) {
             log.append(batch.content());
             batch.clear();

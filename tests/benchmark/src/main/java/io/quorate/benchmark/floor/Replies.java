@@ -1,11 +1,11 @@
 package io.quorate.benchmark.floor;
 
+import io.quorate.benchmark.load.Frames;
 import io.quorate.benchmark.load.Znodes;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
@@ -99,10 +99,6 @@ final class Replies {
     }
 
     private static void write(ServerMessage message, ByteBuffer out) {
-        var writer = new JuteWriter();
-        int begin = writer.beginBuffer();
-        ClientCodec.writeMessage(message, writer);
-        writer.endBuffer(begin);
-        out.put(writer.toByteArray());
+        out.put(Frames.of(writer -> ClientCodec.writeMessage(message, writer)));
     }
 }

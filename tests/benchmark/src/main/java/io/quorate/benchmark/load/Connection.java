@@ -55,7 +55,10 @@ final class Connection implements AutoCloseable {
     /// The due time of each request in flight, indexed by xid modulo the length, which is a power of two.
     private long[] dueAt = {};
 
-    private Schedule schedule = Schedule.AT_ONCE;
+    private Schedule schedule = new Schedule(0, 0, 0, 1);
+
+    /// The schedule's number of the next request.
+    private long nextNumber;
 
     private Connection(Connecting connecting, Selector selector, Buffers buffers) throws IOException {
         server = connecting.server();
@@ -111,9 +114,10 @@ final class Connection implements AutoCloseable {
     }
 
     /// Switches to new work. All earlier requests must have their replies.
-    void begin(RequestSource newWork, int inFlight, Schedule newSchedule, LoadStats newStats) {
+    void begin(RequestSource newWork, int inFlight, Schedule newSchedule, int firstNumber, LoadStats newStats) {
         work = newWork;
         schedule = newSchedule;
+        nextNumber = firstNumber;
         stats = newStats;
         firstOfWork = nextXid;
         int slots = Integer.highestOneBit(inFlight) * 2;
@@ -157,14 +161,15 @@ final class Connection implements AutoCloseable {
     private boolean encode(int limit, boolean timeIsUp, ByteBuffer out) {
         // One clock reading serves all requests of a write; encoding them takes nanoseconds.
         long now = System.nanoTime();
-        while (inFlight() < limit && schedule.isDue(now, timeIsUp)) {
+        while (inFlight() < limit && schedule.isDue(nextNumber, now, timeIsUp)) {
             if (out.remaining() < RequestSource.MAX_FRAME_BYTES) {
                 return true;
             }
             if (!work.next(nextXid, out)) {
                 return false;
             }
-            dueAt[nextXid & (dueAt.length - 1)] = schedule.take(now);
+            dueAt[nextXid & (dueAt.length - 1)] = schedule.dueAt(nextNumber, now);
+            nextNumber += schedule.connections();
             nextXid++;
         }
         return false;

@@ -26,7 +26,6 @@ public final class EtcdGateway implements AutoCloseable {
 
     /// The member replied with an error.
     static final class Rejected extends IOException {
-        private static final long serialVersionUID = 1L;
 
         Rejected(String message) {
             super(message);

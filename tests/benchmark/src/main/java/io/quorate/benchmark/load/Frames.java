@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.function.Consumer;
 
-/// Encodes a client's frames, each with its length first, and reads small frames from a blocking stream.
-final class Frames {
+/// Encodes frames, each with its length first, and reads small frames from a blocking stream.
+public final class Frames {
     /// The connect request for a new session.
     static final byte[] NEW_SESSION = connect(Zxid.ZERO, Load.SESSION_MILLIS, SessionId.NONE, new byte[16]);
 
@@ -31,7 +31,7 @@ final class Frames {
         return of(out -> ClientCodec.writeRequest(xid, request, out));
     }
 
-    static byte[] of(Consumer<JuteWriter> content) {
+    public static byte[] of(Consumer<JuteWriter> content) {
         var out = new JuteWriter();
         int begin = out.beginBuffer();
         content.accept(out);

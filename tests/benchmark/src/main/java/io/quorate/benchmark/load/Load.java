@@ -108,10 +108,9 @@ public final class Load implements AutoCloseable {
         var stats = new LoadStats();
         long cpuBefore = THREADS.getCurrentThreadCpuTime();
         long begin = System.nanoTime();
-        var rate = new Schedule.Rate(begin, sendNanos, perSecond);
+        var schedule = new Schedule(begin, sendNanos, perSecond, connections.size());
         for (int i = 0; i < connections.size(); i++) {
-            Schedule schedule = perSecond == 0 ? Schedule.AT_ONCE : rate.of(i, connections.size());
-            connections.get(i).begin(works.get(i), inFlight, schedule, stats);
+            connections.get(i).begin(works.get(i), inFlight, schedule, i, stats);
         }
         for (Connection connection : connections) {
             connection.send(inFlight, false);
@@ -135,7 +134,7 @@ public final class Load implements AutoCloseable {
             }
             if (perSecond > 0) {
                 firstBusy = 0;
-                sendDue(rate, inFlight);
+                sendDue(schedule, inFlight);
                 moreIsDue = now - begin < sendNanos;
             }
         }
@@ -162,9 +161,9 @@ public final class Load implements AutoCloseable {
     }
 
     /// A request whose connection is at its limit is sent when a reply arrives.
-    private void sendDue(Schedule.Rate rate, int inFlight) throws IOException {
+    private void sendDue(Schedule schedule, int inFlight) throws IOException {
         long now = System.nanoTime();
-        while (rate.isDue(nextDue, now)) {
+        while (schedule.isDue(nextDue, now, false)) {
             connections.get((int) (nextDue % connections.size())).send(inFlight, false);
             nextDue++;
         }

@@ -31,9 +31,6 @@ public final class LoadStats {
 
     /// Never above the exact maximum; 0 if no request succeeded.
     public long percentileNanos(double percent) {
-        if (percent < 0 || percent > 100) {
-            throw new IllegalArgumentException("percentile " + percent + "; expected 0 to 100");
-        }
         return Math.min(latencies.getValueAtPercentile(percent), maxNanos);
     }
 

@@ -2,8 +2,11 @@ package io.quorate.benchmark.recipes;
 
 import io.quorate.benchmark.recipes.RecipeClient.Instance;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -73,10 +76,10 @@ final class CuratorClient implements RecipeClient {
     }
 
     @Override
-    public void withLock(CriticalSection section) throws Exception {
+    public void withLock(LongConsumer section) throws Exception {
         mutex.acquire();
         try {
-            section.run(mutex.sequenceNumber());
+            section.accept(mutex.sequenceNumber());
         } finally {
             mutex.release();
         }
@@ -98,7 +101,7 @@ final class CuratorClient implements RecipeClient {
     }
 
     @Override
-    public Instances watch(Runnable changed) throws Exception {
+    public Supplier<List<Instance>> watch(Runnable changed) throws Exception {
         ServiceCache<Void> cache = discovery.serviceCacheBuilder().name(SERVICE).build();
         // The listener does not call getInstances(), which would copy all instances for each event.
         cache.addListener(new ServiceCacheListener() {

@@ -1,5 +1,6 @@
 package io.quorate.benchmark.recipes;
 
+import io.quorate.benchmark.recipes.RecipeClient.Instance;
 import io.quorate.client.Coordinator;
 import io.quorate.client.Lease;
 import io.quorate.client.Lock;
@@ -8,6 +9,8 @@ import io.quorate.client.ServiceInstance;
 import io.quorate.client.View;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /// A session of our own recipes.
 final class QuorateClient implements RecipeClient {
@@ -28,9 +31,9 @@ final class QuorateClient implements RecipeClient {
     }
 
     @Override
-    public void withLock(CriticalSection section) throws InterruptedException {
+    public void withLock(LongConsumer section) throws InterruptedException {
         try (Lease lease = lock.acquire()) {
-            section.run(lease.fencingToken());
+            section.accept(lease.fencingToken());
         }
     }
 
@@ -42,7 +45,7 @@ final class QuorateClient implements RecipeClient {
     }
 
     @Override
-    public Instances watch(Runnable changed) throws InterruptedException {
+    public Supplier<List<Instance>> watch(Runnable changed) throws InterruptedException {
         View<List<ServiceInstance>> view = coordinator.registry(REGISTRY).watch(SERVICE);
         view.onChange(_ -> changed.run());
         return () -> view.get().stream()

@@ -2,6 +2,8 @@ package io.quorate.benchmark.recipes;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /// One session of a client library.
 interface RecipeClient extends AutoCloseable {
@@ -26,20 +28,9 @@ interface RecipeClient extends AutoCloseable {
         RecipeClient connect(int number) throws Exception;
     }
 
-    @FunctionalInterface
-    interface CriticalSection {
-        /// @param ticket the position in the lock's queue, which must rise from holder to holder
-        void run(long ticket);
-    }
-
-    @FunctionalInterface
-    interface Instances {
-        /// The instances that the consumer knows now, without a request.
-        List<Instance> get();
-    }
-
-    /// Acquires the lock, runs the section, and releases the lock.
-    void withLock(CriticalSection section) throws Exception;
+    /// Acquires the lock, runs the section, and releases the lock. The section gets the position in the lock's queue,
+    /// which must rise from holder to holder.
+    void withLock(LongConsumer section) throws Exception;
 
     /// Registers an instance until this client is closed.
     void register(Instance instance) throws Exception;
@@ -47,7 +38,8 @@ interface RecipeClient extends AutoCloseable {
     /// Watches the service until this client is closed.
     ///
     /// @param changed is called after the view has changed
-    Instances watch(Runnable changed) throws Exception;
+    /// @return the instances that the consumer knows at the time of a call, without a request
+    Supplier<List<Instance>> watch(Runnable changed) throws Exception;
 
     @Override
     void close();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +42,7 @@ final class RegistryRestart implements Scenario {
 
     static final class Consumer {
         volatile long changedAt = System.nanoTime();
-        final RecipeClient.Instances view;
+        final Supplier<List<Instance>> view;
 
         Consumer(RecipeClient client) throws Exception {
             view = client.watch(() -> changedAt = System.nanoTime());

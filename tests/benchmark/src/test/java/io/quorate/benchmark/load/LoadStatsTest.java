@@ -1,7 +1,6 @@
 package io.quorate.benchmark.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.Random;
@@ -56,10 +55,5 @@ final class LoadStatsTest {
     @Test
     void percentilesOfAnEmptyTallyAreZero() {
         assertThat(of().percentileNanos(99)).isZero();
-    }
-
-    @Test
-    void aPercentileAboveAHundredIsRejected() {
-        assertThatThrownBy(() -> of(1).percentileNanos(101)).hasMessageContaining("101");
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -22,12 +23,17 @@ final class LoadTest {
     private static final Request GET = new Request.Watchable(OpCode.GET_DATA, "/a", false);
 
     /// {@link ScriptedServer} replies with the data length, 100 zero bytes and a stat.
-    private static Repeated gets(int... answer) {
-        byte[] start = new byte[answer.length];
-        for (int i = 0; i < answer.length; i++) {
-            start[i] = (byte) answer[i];
-        }
+    private static Repeated gets(int firstDataByte) {
+        byte[] start = {0, 0, 0, 100, (byte) firstDataByte};
         return new Repeated(List.of(new Repeated.Exchange(GET, start, 4 + 100 + 68)));
+    }
+
+    private static LoadStats run(ScriptedServer.Answers answers, RequestSource work, int inFlight, long nanos)
+            throws IOException {
+        try (var server = ScriptedServer.start(answers);
+                Load load = Load.connect(List.of(server.address()), 1)) {
+            return load.run(List.of(work), inFlight, nanos);
+        }
     }
 
     private static RequestSource times(int count, Request request) {
@@ -60,7 +66,7 @@ final class LoadTest {
     void aRunEndsOnTimeAndAwaitsAllReplies() throws Exception {
         try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 1)) {
-            List<RequestSource> endless = List.of(gets(0, 0, 0, 100, 0, 0));
+            List<RequestSource> endless = List.of(gets(0));
             LoadStats stats = load.run(endless, 7, TimeUnit.MILLISECONDS.toNanos(100));
             assertThat(stats.operations()).isGreaterThanOrEqualTo(7);
             assertThat(stats.errors()).isEmpty();
@@ -99,46 +105,35 @@ final class LoadTest {
 
     @Test
     void errorsAreCountedSeparately() throws Exception {
-        try (var server = ScriptedServer.start((number, xid, request) -> number % 10 == 0
-                        ? ServerMessage.Reply.failed(xid, new Zxid(1), ErrorCode.NO_NODE)
-                        : ScriptedServer.correctReply(xid, request));
-                Load load = Load.connect(List.of(server.address()), 1)) {
-            LoadStats stats = load.run(List.of(times(100, GET)), 5, Load.UNTIL_EXHAUSTED);
-            assertThat(stats.operations()).isEqualTo(90);
-            assertThat(stats.errors()).isEqualTo(Map.of("NO_NODE (-101)", 10L));
-        }
+        ScriptedServer.Answers answers = (number, xid, request) -> number % 10 == 0
+                ? ServerMessage.Reply.failed(xid, new Zxid(1), ErrorCode.NO_NODE)
+                : ScriptedServer.correctReply(xid, request);
+        LoadStats stats = run(answers, times(100, GET), 5, Load.UNTIL_EXHAUSTED);
+        assertThat(stats.operations()).isEqualTo(90);
+        assertThat(stats.errors()).isEqualTo(Map.of("NO_NODE (-101)", 10L));
     }
 
     @Test
     void aReplyWithOtherDataIsAnError() throws Exception {
-        try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
-                Load load = Load.connect(List.of(server.address()), 1)) {
-            LoadStats stats = load.run(List.of(gets(0, 0, 0, 100, 1)), 1, 1);
-            assertThat(stats.operations()).isZero();
-            assertThat(stats.errors()).containsOnlyKeys("not an answer to its request");
-        }
+        LoadStats stats = run(ScriptedServer.CORRECT, gets(1), 1, 1);
+        assertThat(stats.operations()).isZero();
+        assertThat(stats.errors()).containsOnlyKeys("not an answer to its request");
     }
 
     @Test
-    void aReplyOutOfOrderEndsTheRun() throws Exception {
-        try (var server = ScriptedServer.start(
-                        (number, xid, request) -> ScriptedServer.correctReply(number == 5 ? xid + 1 : xid, request));
-                Load load = Load.connect(List.of(server.address()), 1)) {
-            assertThatThrownBy(() -> load.run(List.of(times(10, GET)), 3, Load.UNTIL_EXHAUSTED))
-                    .isInstanceOf(LoadFailure.class)
-                    .hasMessageContaining("answered xid 6, but xid 5 was next");
-        }
+    void aReplyOutOfOrderEndsTheRun() {
+        ScriptedServer.Answers answers =
+                (number, xid, request) -> ScriptedServer.correctReply(number == 5 ? xid + 1 : xid, request);
+        assertThatThrownBy(() -> run(answers, times(10, GET), 3, Load.UNTIL_EXHAUSTED))
+                .isInstanceOf(LoadFailure.class)
+                .hasMessageContaining("answered xid 6, but xid 5 was next");
     }
 
     @Test
-    void aClosedConnectionFailsTheRun() throws Exception {
-        try (var server = ScriptedServer.start(
-                        (number, xid, request) -> number == 5 ? null : ScriptedServer.correctReply(xid, request));
-                Load load = Load.connect(List.of(server.address()), 1)) {
-            assertThatThrownBy(() -> load.run(List.of(times(10, GET)), 1, Load.UNTIL_EXHAUSTED))
-                    .isInstanceOf(LoadFailure.class)
-                    .hasMessageContaining("closed the connection");
-        }
+    void aClosedConnectionFailsTheRun() {
+        assertThatThrownBy(() -> run((_, _, _) -> null, times(10, GET), 1, Load.UNTIL_EXHAUSTED))
+                .isInstanceOf(LoadFailure.class)
+                .hasMessageContaining("closed the connection");
     }
 
     @Test
@@ -156,9 +151,8 @@ final class LoadTest {
     void aFixedRateSendsExactlyTheDueRequests() throws Exception {
         try (var server = ScriptedServer.start(ScriptedServer.CORRECT);
                 Load load = Load.connect(List.of(server.address()), 4)) {
-            List<RequestSource> works = Stream.generate(() -> (RequestSource) gets(0, 0, 0, 100))
-                    .limit(4)
-                    .toList();
+            List<RequestSource> works =
+                    Stream.generate(() -> (RequestSource) gets(0)).limit(4).toList();
             LoadStats stats = load.run(works, 100, 1000, TimeUnit.MILLISECONDS.toNanos(200));
             // Holds on a slow machine too, because overdue requests are still sent.
             assertThat(stats.operations()).isEqualTo(200);

@@ -7,19 +7,19 @@ import org.junit.jupiter.api.Test;
 final class ScheduleTest {
     @Test
     void requestsAreDueAtAFixedRateWheneverTheyLeave() {
-        Schedule schedule = new Schedule.Rate(1_000, 3_000, 2e6).of(1, 2);
-        assertThat(schedule.isDue(1_499, false)).isFalse();
-        assertThat(schedule.isDue(1_500, false)).isTrue();
-        // After a stall past the end, three requests are sent at once. Each keeps its own due time.
-        assertThat(schedule.take(4_000)).isEqualTo(1_500);
-        assertThat(schedule.take(4_000)).isEqualTo(2_500);
-        assertThat(schedule.take(4_000)).isEqualTo(3_500);
-        assertThat(schedule.isDue(9_000, true)).isFalse();
+        var schedule = new Schedule(1_000, 3_000, 2e6, 2);
+        assertThat(schedule.isDue(1, 1_499, false)).isFalse();
+        assertThat(schedule.isDue(1, 1_500, false)).isTrue();
+        // After a stall past the end, an overdue request is still sent, and keeps its due time.
+        assertThat(schedule.isDue(5, 9_000, true)).isTrue();
+        assertThat(schedule.dueAt(5, 9_000)).isEqualTo(3_500);
+        assertThat(schedule.isDue(7, 9_000, true)).isFalse();
     }
 
     @Test
     void withoutARateARequestIsDueWhenItLeaves() {
-        assertThat(Schedule.AT_ONCE.isDue(7, false)).isTrue();
-        assertThat(Schedule.AT_ONCE.take(7)).isEqualTo(7);
+        var schedule = new Schedule(0, 1, 0, 1);
+        assertThat(schedule.isDue(0, 7, false)).isTrue();
+        assertThat(schedule.dueAt(0, 7)).isEqualTo(7);
     }
 }

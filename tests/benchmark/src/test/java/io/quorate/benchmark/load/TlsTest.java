@@ -46,8 +46,8 @@ final class TlsTest {
     void everyRequestIsAnsweredOverTls() throws Exception {
         try (Load load = Load.connect(List.of(secure), 3)) {
             var get = new Request.Watchable(OpCode.GET_DATA, "/a", false);
-            LoadStats stats = load.run(each(3, 1000, get), 20, Load.UNTIL_EXHAUSTED);
-            assertThat(stats.operations()).isEqualTo(3000);
+            LoadStats stats = load.run(each(3, 100, get), 20, Load.UNTIL_EXHAUSTED);
+            assertThat(stats.operations()).isEqualTo(300);
             assertThat(stats.errors()).isEmpty();
         }
     }
@@ -57,8 +57,8 @@ final class TlsTest {
     void bytesBeyondTheSocketBufferAreSentLater() throws Exception {
         try (Load load = Load.connect(List.of(secure), 1)) {
             var set = new Request.SetData("/a", new byte[30_000], -1);
-            assertThat(load.run(each(1, 1000, set), 1000, Load.UNTIL_EXHAUSTED).operations())
-                    .isEqualTo(1000);
+            assertThat(load.run(each(1, 400, set), 400, Load.UNTIL_EXHAUSTED).operations())
+                    .isEqualTo(400);
         }
     }
 

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -103,8 +105,8 @@ final class ScenariosTest {
 
     private static final class NoLock implements RecipeClient {
         @Override
-        public void withLock(CriticalSection section) {
-            section.run(0);
+        public void withLock(LongConsumer section) {
+            section.accept(0);
         }
 
         @Override
@@ -113,7 +115,7 @@ final class ScenariosTest {
         }
 
         @Override
-        public Instances watch(Runnable changed) {
+        public Supplier<List<Instance>> watch(Runnable changed) {
             throw new UnsupportedOperationException();
         }
 

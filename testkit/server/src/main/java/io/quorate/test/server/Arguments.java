@@ -1,5 +1,6 @@
 package io.quorate.test.server;
 
+import io.quorate.model.SessionId;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -21,6 +22,10 @@ final class Arguments {
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("invalid number '" + word + "'; expected an integer", e);
         }
+    }
+
+    static SessionId session(String word) {
+        return new SessionId(number(word));
     }
 
     static int server(String word) {

@@ -7,7 +7,6 @@ import io.quorate.protocol.client.ServerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
@@ -51,20 +50,14 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
     private boolean lastReplyQueued;
 
     /// Reads nothing until {@link #resume} is called.
-    ClientChannel(
-            ClientSocket socket,
-            Receiver receiver,
-            int maxFrameBytes,
-            Selector selector,
-            Timeline timeline,
-            Faults faults)
+    ClientChannel(ClientSocket socket, Receiver receiver, int maxFrameBytes, Environment environment)
             throws IOException {
         this.socket = socket;
         this.receiver = receiver;
         this.maxFrameBytes = maxFrameBytes;
-        this.timeline = timeline;
-        this.faults = faults;
-        key = socket.register(selector, this);
+        timeline = environment.timeline();
+        faults = environment.faults();
+        key = socket.register(environment.selector(), this);
     }
 
     static ByteBuffer frame(ServerMessage message) {

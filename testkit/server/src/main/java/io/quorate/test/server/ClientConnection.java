@@ -14,7 +14,6 @@ import io.quorate.transport.clients.statistics.Connections;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -75,26 +74,19 @@ final class ClientConnection implements ClientChannel.Receiver {
     private final DelayLine replies;
     private final SplittableRandom random;
 
-    ClientConnection(
-            ConnectionId id,
-            InProcessServer server,
-            ClientSocket socket,
-            Selector selector,
-            Timeline timeline,
-            Faults faults)
+    ClientConnection(ConnectionId id, InProcessServer server, ClientSocket socket, Environment environment)
             throws IOException {
         this.id = id;
         this.server = server;
         this.socket = socket;
-        this.timeline = timeline;
-        this.faults = faults;
+        timeline = environment.timeline();
+        faults = environment.faults();
         remote = socket.remote();
         acceptedMillis = timeline.wallMillis();
         requests = new DelayLine(timeline);
         replies = new DelayLine(timeline);
         random = faults.splitRandom();
-        channel =
-                new ClientChannel(socket, this, server.config().clients().maxFrameBytes(), selector, timeline, faults);
+        channel = new ClientChannel(socket, this, server.config().clients().maxFrameBytes(), environment);
         gate = new ClientGate(channel);
         channel.resume();
     }

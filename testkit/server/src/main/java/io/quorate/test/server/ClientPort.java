@@ -11,7 +11,6 @@ import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.UnusableKeysException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,9 +25,7 @@ final class ClientPort {
     private static final ConnectionId NO_CONNECTION = new ConnectionId(0);
 
     private final InProcessServer server;
-    private final Timeline timeline;
-    private final Faults faults;
-    private final Selector selector;
+    private final Environment environment;
 
     /// The plaintext port, followed by the TLS port if there is one.
     private final List<ReservedPort> ports = new ArrayList<>();
@@ -36,18 +33,16 @@ final class ClientPort {
     private final Map<ConnectionId, ClientConnection> connections = new LinkedHashMap<>();
     private long accepted;
 
-    ClientPort(InProcessServer server, Timeline timeline, Faults faults, Selector selector) {
+    ClientPort(InProcessServer server, Environment environment) {
         this.server = server;
-        this.timeline = timeline;
-        this.faults = faults;
-        this.selector = selector;
+        this.environment = environment;
     }
 
     /// @param port 0 selects a free port
     void reserve(int port, boolean alsoSecure) throws IOException {
-        ports.add(new ReservedPort(port, selector));
+        ports.add(new ReservedPort(port, environment.selector()));
         if (alsoSecure) {
-            ports.add(new ReservedPort(0, selector));
+            ports.add(new ReservedPort(0, environment.selector()));
         }
     }
 
@@ -79,7 +74,7 @@ final class ClientPort {
         }
         ConnectionId id = new ConnectionId(++accepted);
         try {
-            connections.put(id, new ClientConnection(id, server, socket, selector, timeline, faults));
+            connections.put(id, new ClientConnection(id, server, socket, environment));
         } catch (IOException ignored) {
             // The client has already disconnected.
             socket.close();

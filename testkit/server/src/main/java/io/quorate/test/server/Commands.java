@@ -1,7 +1,6 @@
 package io.quorate.test.server;
 
 import java.io.Closeable;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -68,40 +67,37 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "connect-string" -> ensemble.connectString();
             case "connect-string _" -> ensemble.connectString(Arguments.server(argument));
             case "secure-connect-string" -> ensemble.secureConnectString();
-            case "server-of _" -> ensemble.serverOf(Arguments.number(argument));
-            case "leader" -> ensemble.leader();
-            case "follower" -> ensemble.follower();
+            case "server-of _" -> ensemble.call(() -> ensemble.serverOf(Arguments.session(argument)));
+            case "leader" -> ensemble.call(ensemble::leader);
+            case "follower" -> ensemble.call(ensemble::follower);
             // A string, because a JavaScript number cannot hold 64 bits.
-            case "seed" -> String.valueOf(ensemble.seed());
-            default -> {
-                if (form.startsWith("partition _")) {
-                    ensemble.partition(Arrays.stream(words)
-                            .skip(1)
-                            .mapToInt(Arguments::server)
-                            .toArray());
-                } else {
-                    execute(words[0], form, argument);
-                }
-                yield "";
-            }
+            case "seed" -> ensemble.call(ensemble.faults::seed).toString();
+            default ->
+                ensemble.call(() -> {
+                    execute(form, List.of(words));
+                    return "";
+                });
         };
     }
 
-    private void execute(String name, String form, String argument) {
-        switch (form) {
-            case "expire _" -> ensemble.expire(Arguments.number(argument));
-            case "drop _" -> ensemble.drop(Arguments.number(argument));
-            case "delay _" -> ensemble.changeFaults(faults -> faults.delay(Arguments.time(argument)));
-            case "reorder _" -> ensemble.changeFaults(faults -> faults.reorder(Arguments.time(argument)));
-            case "lose _" -> ensemble.changeFaults(faults -> faults.loseReplies(Arguments.probability(argument)));
-            case "lose-requests _" ->
-                ensemble.changeFaults(faults -> faults.loseRequests(Arguments.probability(argument)));
-            case "lose-next-write-reply" -> ensemble.changeFaults(Faults::loseNextWriteReply);
-            case "slow-disk _" -> ensemble.changeFaults(faults -> faults.slowDisk(Arguments.time(argument)));
+    private void execute(String form, List<String> words) {
+        String argument = words.getLast();
+        Faults faults = ensemble.faults;
+        switch (form.startsWith("partition _") ? "partition _" : form) {
+            case "partition _" ->
+                ensemble.partition(words.stream().skip(1).map(Arguments::server).toList());
+            case "expire _" -> ensemble.expire(Arguments.session(argument));
+            case "drop _" -> ensemble.sessions.drop(Arguments.session(argument));
+            case "delay _" -> faults.delay(Arguments.time(argument));
+            case "reorder _" -> faults.reorder(Arguments.time(argument));
+            case "lose _" -> faults.loseReplies(Arguments.probability(argument));
+            case "lose-requests _" -> faults.loseRequests(Arguments.probability(argument));
+            case "lose-next-write-reply" -> faults.loseNextWriteReply();
+            case "slow-disk _" -> faults.slowDisk(Arguments.time(argument));
             case "cut" -> ensemble.cut();
-            case "cut-off _" -> ensemble.isolate(Arguments.number(argument), Isolation.DISCONNECTED);
-            case "black-hole _" -> ensemble.isolate(Arguments.number(argument), Isolation.BLACK_HOLE);
-            case "cut-off-unnoticed _" -> ensemble.isolate(Arguments.number(argument), Isolation.UNNOTICED);
+            case "cut-off _" -> ensemble.isolate(Arguments.session(argument), Isolation.DISCONNECTED);
+            case "black-hole _" -> ensemble.isolate(Arguments.session(argument), Isolation.BLACK_HOLE);
+            case "cut-off-unnoticed _" -> ensemble.isolate(Arguments.session(argument), Isolation.UNNOTICED);
             case "lag _" -> ensemble.lag(Arguments.server(argument));
             case "heal" -> ensemble.heal();
             case "kill _" -> ensemble.kill(Arguments.server(argument));
@@ -111,7 +107,7 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "reset" -> ensemble.reset();
             case "advance _" -> ensemble.advance(Arguments.time(argument));
             case "freeze" -> ensemble.freeze();
-            default -> throw new IllegalArgumentException(usage(name));
+            default -> throw new IllegalArgumentException(usage(words.getFirst()));
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,26 +19,27 @@ import org.jspecify.annotations.Nullable;
 /// An in-process ensemble for tests. To clients, the servers look like real ones, but they exchange messages in
 /// memory and use a virtual clock. Servers are numbered from 1.
 ///
-/// All methods are thread-safe and return once they have taken effect.
+/// Only {@link #call}, {@link #close} and the connect strings are for any thread. All other methods must run within
+/// `call`, and return once they have taken effect.
 final class Ensemble implements AutoCloseable {
     /// How long the ensemble may take to settle. This is virtual time, so the caller does not wait that long.
     private static final long SETTLE_TIMEOUT_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Timeline timeline = new Timeline(System.currentTimeMillis());
     private final PeerNetwork peers;
-    private final Faults faults;
+    final Faults faults;
     private final List<InProcessServer> servers = new ArrayList<>();
-    private final Sessions sessions;
+    final Sessions sessions;
     private final EnsembleThread thread;
 
     private Ensemble(EnsembleOptions options, Selector selector) {
         faults = new Faults(options.seed());
         peers = new PeerNetwork(timeline, faults);
+        var environment = new Environment(timeline, faults, selector);
         List<Path> directories = options.directories();
         for (int id = 1; id <= options.servers(); id++) {
             ServerDisk disk = directories.isEmpty() ? new MemoryDisk() : new FileDisk(directories.get(id - 1));
-            servers.add(new InProcessServer(
-                    new ServerId(id), options.seed() + id, disk, timeline, peers, faults, selector));
+            servers.add(new InProcessServer(new ServerId(id), options.seed() + id, disk, peers, environment));
         }
         servers.forEach(peers::add);
         sessions = new Sessions(servers, faults);
@@ -55,12 +56,14 @@ final class Ensemble implements AutoCloseable {
         }
         ensemble.thread.start();
         try {
-            ensemble.thread.run(() -> ensemble.setUp(options));
+            return ensemble.call(() -> {
+                ensemble.setUp(options);
+                return ensemble;
+            });
         } catch (RuntimeException e) {
             ensemble.close();
             throw e;
         }
-        return ensemble;
     }
 
     private void setUp(EnsembleOptions options) {
@@ -75,6 +78,11 @@ final class Ensemble implements AutoCloseable {
         if (!options.stopped()) {
             startAll();
         }
+    }
+
+    /// Runs the task on the ensemble's thread, and waits for its result.
+    <T> T call(Supplier<T> task) {
+        return thread.get(task);
     }
 
     // ---- connect strings
@@ -103,11 +111,7 @@ final class Ensemble implements AutoCloseable {
     // ---- sessions
 
     /// Expires a session. The client is notified when it reconnects.
-    void expire(long session) {
-        thread.run(() -> expire(new SessionId(session)));
-    }
-
-    private void expire(SessionId session) {
+    void expire(SessionId session) {
         InProcessServer leader = currentLeader();
         if (leader == null) {
             throw new IllegalStateException("session " + session + " cannot expire: there is no leader");
@@ -117,45 +121,30 @@ final class Ensemble implements AutoCloseable {
     }
 
     /// Returns the number of the server that a session is connected to, or 0 if it is not connected.
-    int serverOf(long session) {
-        return thread.get(() -> number(sessions.serverOf(new SessionId(session))));
-    }
-
-    /// Closes the connection of a session. The session stays alive, so the client can reconnect.
-    void drop(long session) {
-        thread.run(() -> sessions.drop(new SessionId(session)));
+    int serverOf(SessionId session) {
+        return number(sessions.serverOf(session));
     }
 
     /// Cuts off the client of a session from all servers until {@link #heal}.
-    void isolate(long session, Isolation how) {
-        thread.run(() -> {
-            // Completes the requests that were read before.
-            timeline.advance(0);
-            sessions.isolate(new SessionId(session), how);
-        });
+    void isolate(SessionId session, Isolation how) {
+        // Completes the requests that were read before.
+        timeline.advance(0);
+        sessions.isolate(session, how);
     }
 
     // ---- faults
 
-    void changeFaults(Consumer<Faults> changeFaults) {
-        thread.run(() -> changeFaults.accept(faults));
-    }
-
     /// Blocks all traffic between clients and servers. The connections stay open.
     void cut() {
-        thread.run(() -> {
-            faults.cut();
-            servers.forEach(server -> server.clients().onCut());
-        });
+        faults.cut();
+        servers.forEach(server -> server.clients().onCut());
     }
 
     /// Removes all faults and partitions, and unfreezes the clock. Returns when the ensemble has settled.
     void heal() {
-        thread.run(() -> {
-            clearFaults();
-            servers.forEach(InProcessServer::onHealed);
-            awaitSettled();
-        });
+        clearFaults();
+        servers.forEach(InProcessServer::onHealed);
+        awaitSettled();
     }
 
     private void clearFaults() {
@@ -168,27 +157,25 @@ final class Ensemble implements AutoCloseable {
 
     /// Returns the number of the leader, or 0 if there is no leader.
     int leader() {
-        return thread.get(() -> number(currentLeader()));
+        return number(currentLeader());
     }
 
     /// Returns the lowest number of a follower that serves clients.
     int follower() {
-        return thread.get(() -> number(servers.stream()
+        return number(servers.stream()
                 .filter(server -> server.isServing() && !server.isLeading())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("there is no follower; "
-                        + (servers.size() == 1 ? "start several servers" : "restart servers, or heal")))));
+                        + (servers.size() == 1 ? "start several servers" : "restart servers, or heal"))));
     }
 
     /// Makes a server apply txns only when one of its clients waits for the leader, until {@link #heal}.
     void lag(int server) {
         InProcessServer lagging = server(server);
-        thread.run(() -> {
-            if (lagging.isLeading()) {
-                throw new IllegalArgumentException("server " + server + " is the leader; only a follower can lag");
-            }
-            faults.lag(lagging.id());
-        });
+        if (lagging.isLeading()) {
+            throw new IllegalArgumentException("server " + server + " is the leader; only a follower can lag");
+        }
+        faults.lag(lagging.id());
     }
 
     private static int number(@Nullable InProcessServer server) {
@@ -206,65 +193,47 @@ final class Ensemble implements AutoCloseable {
 
     /// Crashes a server. Returns when the ensemble has settled.
     void kill(int server) {
-        InProcessServer killed = server(server);
-        thread.run(() -> {
-            killed.kill();
-            awaitSettled();
-        });
+        server(server).kill();
+        awaitSettled();
     }
 
     /// Shuts down a server cleanly. Returns when the ensemble has settled.
     void stop(int server) {
-        InProcessServer stopped = server(server);
-        thread.run(() -> {
-            stopped.stop();
-            awaitSettled();
-        });
+        server(server).stop();
+        awaitSettled();
     }
 
     /// Restarts a running or killed server with its data. Returns when the ensemble has settled.
     void restart(int server) {
         InProcessServer restarted = server(server);
-        thread.run(() -> {
-            restarted.kill();
-            restarted.start();
-            awaitSettled();
-        });
+        restarted.kill();
+        restarted.start();
+        awaitSettled();
     }
 
     /// Restarts all servers at once.
     void restart() {
-        thread.run(() -> {
-            servers.forEach(InProcessServer::kill);
-            startAll();
-        });
+        servers.forEach(InProcessServer::kill);
+        startAll();
     }
 
     /// Partitions the given servers from the others. Clients can still reach all servers. Returns when the
     /// ensemble has settled.
-    void partition(int... numbers) {
-        List<InProcessServer> side = new ArrayList<>();
-        for (int server : numbers) {
-            side.add(server(server));
-        }
-        thread.run(() -> {
-            peers.partition(side);
-            awaitSettled();
-        });
+    void partition(List<Integer> numbers) {
+        peers.partition(numbers.stream().map(this::server).toList());
+        awaitSettled();
     }
 
     /// Removes all sessions, znodes and faults, and starts all servers on the same ports.
     void reset() {
-        thread.run(() -> {
-            servers.forEach(InProcessServer::kill);
-            clearFaults();
-            Zxid last = servers.stream()
-                    .map(InProcessServer::lastZxidOnDisk)
-                    .max(Comparator.naturalOrder())
-                    .orElse(Zxid.ZERO);
-            servers.forEach(server -> server.clear(last));
-            startAll();
-        });
+        servers.forEach(InProcessServer::kill);
+        clearFaults();
+        Zxid last = servers.stream()
+                .map(InProcessServer::lastZxidOnDisk)
+                .max(Comparator.naturalOrder())
+                .orElse(Zxid.ZERO);
+        servers.forEach(server -> server.clear(last));
+        startAll();
     }
 
     private void startAll() {
@@ -281,20 +250,15 @@ final class Ensemble implements AutoCloseable {
 
     // ---- time
 
-    /// Returns the seed of the random faults, or 0 if no random fault was injected.
-    long seed() {
-        return thread.get(faults::seed);
-    }
-
     /// Advances the clock and runs all tasks that become due. TTL znodes, empty containers and the sessions of
     /// disconnected clients expire. Connected clients keep their sessions.
     void advance(Duration time) {
-        thread.run(() -> new FastForward(servers, timeline).advance(time.toNanos()));
+        new FastForward(servers, timeline).advance(time.toNanos());
     }
 
     /// Stops the clock, so that only {@link #advance} moves it.
     void freeze() {
-        thread.run(() -> timeline.freeze(true));
+        timeline.freeze(true);
     }
 
     /// Waits until the ensemble has settled: a running server serves if and only if it can reach a quorum.

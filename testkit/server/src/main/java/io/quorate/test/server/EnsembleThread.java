@@ -4,10 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,8 @@ final class EnsembleThread {
     private final Closeable cleanup;
     private final Thread thread = new Thread(this::runThread, "quorate-test-ensemble");
 
-    /// Guarded by its own monitor. No task is added after the thread has ended.
-    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    /// Tasks are added under its monitor, so that none is added after the thread has ended.
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     private volatile boolean ended;
     private volatile boolean closing;
@@ -51,14 +51,7 @@ final class EnsembleThread {
     }
 
     /// Runs the task on this thread, waits for it, and rethrows its exception.
-    void run(Runnable task) {
-        this.<@Nullable Void>get(() -> {
-            task.run();
-            return null;
-        });
-    }
-
-    <T extends @Nullable Object> T get(Supplier<T> task) {
+    <T> T get(Supplier<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         synchronized (tasks) {
             if (ended) {
@@ -79,7 +72,7 @@ final class EnsembleThread {
         }
     }
 
-    private <T extends @Nullable Object> void complete(Supplier<T> task, CompletableFuture<T> result) {
+    private <T> void complete(Supplier<T> task, CompletableFuture<T> result) {
         if (ended) {
             result.completeExceptionally(closedException());
             return;
@@ -146,7 +139,7 @@ final class EnsembleThread {
                     }
                 }
                 selector.selectedKeys().clear();
-                for (Runnable task = pollTask(); task != null; task = pollTask()) {
+                for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                     task.run();
                 }
                 timeline.advance(0);
@@ -166,18 +159,12 @@ final class EnsembleThread {
         }
     }
 
-    private @Nullable Runnable pollTask() {
-        synchronized (tasks) {
-            return tasks.poll();
-        }
-    }
-
     /// Fails the queued tasks, so that their callers do not wait forever.
     private void failQueuedTasks() {
         synchronized (tasks) {
             ended = true;
         }
-        for (Runnable task = pollTask(); task != null; task = pollTask()) {
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
     }

@@ -19,7 +19,6 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.transport.tls.UnusableKeysException;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
-import java.nio.channels.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,21 +58,14 @@ final class InProcessServer {
     /// Incremented on each kill. Tasks that an earlier incarnation has scheduled are skipped.
     private int incarnation;
 
-    InProcessServer(
-            ServerId id,
-            long seed,
-            ServerDisk disk,
-            Timeline timeline,
-            PeerNetwork peers,
-            Faults faults,
-            Selector selector) {
+    InProcessServer(ServerId id, long seed, ServerDisk disk, PeerNetwork peers, Environment environment) {
         this.id = id;
         this.seed = seed;
         this.disk = disk;
-        this.timeline = timeline;
+        timeline = environment.timeline();
         this.peers = peers;
-        this.faults = faults;
-        clients = new ClientPort(this, timeline, faults, selector);
+        faults = environment.faults();
+        clients = new ClientPort(this, environment);
         diskQueue = new DelayLine(timeline);
     }
 

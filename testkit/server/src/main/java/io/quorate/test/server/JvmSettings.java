@@ -79,13 +79,9 @@ final class JvmSettings {
         try {
             Class.forName("sun.security.krb5.Config").getMethod("refresh").invoke(null);
         } catch (InvocationTargetException e) {
-            warn("The Kerberos configuration cannot be read: " + e.getCause());
+            ServerConfigs.warn("The Kerberos configuration cannot be read: " + e.getCause());
         } catch (ReflectiveOperationException e) {
-            warn("This Java cannot reload krb5.conf, so all ensembles use the first one: " + e);
+            ServerConfigs.warn("This Java cannot reload krb5.conf, so all ensembles use the first one: " + e);
         }
-    }
-
-    private static void warn(String message) {
-        System.getLogger("io.quorate.test").log(System.Logger.Level.WARNING, message);
     }
 }

@@ -95,7 +95,7 @@ final class ServerConfigs {
                 + ReservedPort.address(member.clients().number());
     }
 
-    private static void warn(String message) {
+    static void warn(String message) {
         System.getLogger("io.quorate.test").log(System.Logger.Level.WARNING, message);
     }
 }

@@ -55,6 +55,7 @@ final class Sessions {
                         .allMatch(server -> server.replica().tree().sessions().get(session) == null);
     }
 
+    /// Closes the connection of a session. The session stays alive, so the client can reconnect.
     void drop(SessionId session) {
         connections(session)
                 .findFirst()

@@ -105,7 +105,8 @@ final class Timeline {
         nowNanos = end;
     }
 
-    /// Advances the wall clock and the delays, while the servers' timeouts stand still. Runs no task.
+    /// Advances the wall clock and the delays, while the servers' timeouts stand still. Runs no task. A jump of
+    /// the monotonic clock would look like a pause, and could end sessions and links.
     ///
     /// @param nanos at most {@link #nanosUntilNextDelayEnds}
     void jump(long nanos) {

@@ -12,13 +12,17 @@ import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 
 /// A connection without threads or timeouts, so that a test sees every frame.
 final class RawClient implements Closeable {
     static final int TIMEOUT_MILLIS = 30_000;
 
+    final SocketChannel channel;
     private final Socket socket;
     private final DataInputStream in;
     private SessionId session;
@@ -26,13 +30,14 @@ final class RawClient implements Closeable {
     /// Sends a connect request.
     RawClient(String address, SessionId resumed) throws IOException {
         int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        socket = channel.socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(50_000);
         in = new DataInputStream(socket.getInputStream());
         session = resumed;
         var request = new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, resumed, resumed.password(), true, false);
-        write(out -> ClientCodec.writeConnectRequest(request, out));
+        channel.write(frame(out -> ClientCodec.writeConnectRequest(request, out)));
     }
 
     /// Opens a new session.
@@ -47,19 +52,19 @@ final class RawClient implements Closeable {
     }
 
     void send(int xid, Request request) throws IOException {
-        write(out -> ClientCodec.writeRequest(xid, request, out));
+        channel.write(frame(out -> ClientCodec.writeRequest(xid, request, out)));
     }
 
     void ping() throws IOException {
         send(ClientCodec.PING_XID, new Request.Bare(OpCode.PING));
     }
 
-    private void write(Consumer<JuteWriter> content) throws IOException {
+    static ByteBuffer frame(Consumer<JuteWriter> content) {
         var out = new JuteWriter();
         int begin = out.beginBuffer();
         content.accept(out);
         out.endBuffer(begin);
-        socket.getOutputStream().write(out.toByteArray());
+        return ByteBuffer.wrap(out.toByteArray());
     }
 
     ConnectResponse readConnectResponse() throws IOException {
@@ -68,7 +73,11 @@ final class RawClient implements Closeable {
 
     /// Reads a reply or a watch event, and returns its xid.
     int readXid() throws IOException {
-        return ClientCodec.readReply(in.readNBytes(in.readInt())).xid();
+        return readReply().xid();
+    }
+
+    ClientCodec.ReplyFrame readReply() throws IOException {
+        return ClientCodec.readReply(in.readNBytes(in.readInt()));
     }
 
     /// Waits for the next byte, or for the end of the connection.

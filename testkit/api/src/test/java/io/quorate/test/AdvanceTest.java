@@ -13,11 +13,14 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The clock jumps, and everything still ends on time. Without jumps, these tests would run for hours.
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 final class AdvanceTest {
     private static final Duration YEAR = Duration.ofDays(365);
 

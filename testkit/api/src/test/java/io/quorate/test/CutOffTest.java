@@ -9,9 +9,12 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// One client is cut off while its rival goes on.
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 final class CutOffTest {
     @ZkTest(servers = 3)
     void aClientThatIsCutOffLosesItsLockAfterItsTimeout(Zk zk) throws Exception {

@@ -8,9 +8,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A follower that lags shows where an application needs a `sync`.
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 final class LagTest {
     @ZkTest(servers = 3)
     void everyReadIsStaleWithoutASyncAndNoneWithIt(Zk zk) throws Exception {

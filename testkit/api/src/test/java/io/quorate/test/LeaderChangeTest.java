@@ -1,25 +1,27 @@
 package io.quorate.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.test.curator.InstanceSpec;
 import io.quorate.test.curator.TestingCluster;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A change of leader disconnects all clients, unless the test asks to keep the connections.
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 final class LeaderChangeTest {
     enum Loss {
         KILL,
@@ -35,27 +37,27 @@ final class LeaderChangeTest {
         }
     }
 
-    private static int follower(Zk zk) {
-        return zk.leader() % 3 + 1;
+    @ParameterizedTest
+    @EnumSource
+    void byDefaultTheClientsOfFollowersAreDisconnected(Loss loss) throws Exception {
+        try (Zk zk = Zk.start(3);
+                var client = new StockClient(zk.connectString(zk.follower()))) {
+            loss.applyTo(zk, zk.leader());
+            assertThat(client.next().getState()).isEqualTo(KeeperState.Disconnected);
+        }
     }
 
-    /// The clients are closed together, because each waits a second or two before it reconnects.
-    @ZkTest(servers = 3)
-    void byDefaultTheClientsOfFollowersAreDisconnected(Zk zk) throws Exception {
-        var clients = new ArrayList<StockClient>();
-        try {
-            for (Loss loss : Loss.values()) {
-                int leader = zk.leader();
-                clients.add(new StockClient(zk.connectString(follower(zk))));
-
-                loss.applyTo(zk, leader);
-
-                assertThat(clients.getLast().next().getState()).isEqualTo(KeeperState.Disconnected);
-                zk.restart(leader);
-                zk.heal();
+    @Test
+    void curatorsClusterKillsAndRestartsTheServerOfAClient() throws Exception {
+        try (var cluster = new TestingCluster(3)) {
+            cluster.start();
+            try (var client = new StockClient(cluster.zk().connectString(2))) {
+                InstanceSpec server = Objects.requireNonNull(cluster.findConnectionInstance(client.zooKeeper));
+                assertThat(cluster.killServer(server)).isTrue();
+                client.awaitState(KeeperState.Disconnected);
+                assertThat(cluster.restartServer(server)).isTrue();
+                client.awaitState(KeeperState.SyncConnected);
             }
-        } finally {
-            clients.forEach(StockClient::close);
         }
     }
 
@@ -74,7 +76,7 @@ final class LeaderChangeTest {
 
     @ZkTest(servers = 3, keepConnections = true, settings = "maxClientHoldMillis=0")
     void theKeyTakesPrecedence(Zk zk) throws Exception {
-        try (var client = new StockClient(zk.connectString(follower(zk)))) {
+        try (var client = new StockClient(zk.connectString(zk.follower()))) {
             zk.kill(zk.leader());
 
             client.awaitState(KeeperState.Disconnected);
@@ -101,7 +103,7 @@ final class LeaderChangeTest {
     /// A disconnect would be the client's next event, before that of its watch.
     private static void assertConnectionSurvives(Zk zk, Change change) throws Exception {
         int leader = zk.leader();
-        try (var client = new StockClient(zk.connectString(follower(zk)))) {
+        try (var client = new StockClient(zk.connectString(zk.follower()))) {
             client.zooKeeper.exists("/a", true);
 
             change.run();
@@ -114,7 +116,7 @@ final class LeaderChangeTest {
 
     @ZkTest(servers = 3, keepConnections = true)
     void aWriteInFlightHappensOnceWhenTheLeaderIsKilled(Zk zk) throws Exception {
-        int follower = follower(zk);
+        int follower = zk.follower();
         try (var client = new StockClient(zk.connectString(follower))) {
             zk.freeze();
             zk.slowDisk(Duration.ofMillis(100));
@@ -148,7 +150,7 @@ final class LeaderChangeTest {
 
     @ZkTest(servers = 3, keepConnections = true)
     void aHeldWriteSucceedsWhenThePartitionHeals(Zk zk) throws Exception {
-        int follower = follower(zk);
+        int follower = zk.follower();
         try (var client = new StockClient(zk.connectString(follower))) {
             zk.freeze();
             zk.partition(follower);
@@ -162,7 +164,7 @@ final class LeaderChangeTest {
 
     @ZkTest(servers = 3, keepConnections = true)
     void clientsAreHeldForFiveSecondsOfTheServersClock(Zk zk) throws Exception {
-        int follower = follower(zk);
+        int follower = zk.follower();
         try (var client = new StockClient(zk.connectString(follower))) {
             zk.freeze();
             zk.partition(follower);
@@ -176,22 +178,8 @@ final class LeaderChangeTest {
     }
 
     @ZkTest(servers = 3, keepConnections = true)
-    void advanceCausesNoChangeOfLeader(Zk zk) throws Exception {
-        int leader = zk.leader();
-        try (var client = new StockClient(zk.connectString(follower(zk)))) {
-            client.zooKeeper.exists("/a", true);
-
-            zk.advance(Duration.ofMinutes(5));
-
-            client.create("/a", CreateMode.EPHEMERAL);
-            assertThat(client.next().getType()).isEqualTo(EventType.NodeCreated);
-            assertThat(zk.leader()).isEqualTo(leader);
-        }
-    }
-
-    @ZkTest(servers = 3, keepConnections = true)
     void aHeldSessionCanBeExpiredWithoutDisturbingOthers(Zk zk) throws Exception {
-        int follower = follower(zk);
+        int follower = zk.follower();
         try (var owner = new StockClient(zk.connectString(follower));
                 var other = new StockClient(zk.connectString(follower))) {
             owner.create("/lock", CreateMode.EPHEMERAL);
@@ -205,12 +193,5 @@ final class LeaderChangeTest {
             other.zooKeeper.sync("/");
             assertThat(other.exists("/lock")).isFalse();
         }
-    }
-
-    @Test
-    void anInvalidKeyIsExplained() {
-        assertThatThrownBy(Zk.builder().set("maxClientHoldMillis", "5s")::start)
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("maxClientHoldMillis");
     }
 }

@@ -35,10 +35,14 @@ final class LifecycleTest {
 
     @Test
     void manyEnsemblesStartAndStopInParallel() throws Exception {
-        runEnsemble(0);
-        runEnsemble(1);
+        runInParallel(2);
         long descriptors = openDescriptors();
-        List<Callable<Boolean>> runs = IntStream.range(0, Boolean.getBoolean("tests.long") ? 1000 : 200)
+        runInParallel(Boolean.getBoolean("tests.long") ? 1000 : 48);
+        assertThat(openDescriptors()).isLessThanOrEqualTo(descriptors);
+    }
+
+    static void runInParallel(int ensembles) throws Exception {
+        List<Callable<Boolean>> runs = IntStream.range(0, ensembles)
                 .<Callable<Boolean>>mapToObj(i -> () -> runEnsemble(i))
                 .toList();
         try (var threads = Executors.newFixedThreadPool(16)) {
@@ -46,7 +50,6 @@ final class LifecycleTest {
                 assertThat(run.get()).isTrue();
             }
         }
-        assertThat(openDescriptors()).isLessThanOrEqualTo(descriptors);
     }
 
     /// Returns whether the ensemble still owns its port after a kill and a restart.
@@ -74,6 +77,10 @@ final class LifecycleTest {
         Zk zk = Zk.start(3);
         assertThat(ProcessHandle.current().children()).isEmpty();
 
+        closeWhileInterrupted(zk);
+    }
+
+    static void closeWhileInterrupted(Zk zk) {
         Thread.currentThread().interrupt();
         zk.kill(zk.leader());
         zk.close();

@@ -18,15 +18,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,15 +91,7 @@ final class ServerProcessTest {
 
     @Test
     void anInterruptedTestClosesItsEnsemble() {
-        Zk zk = Zk.start(3);
-
-        Thread.currentThread().interrupt();
-        zk.kill(zk.leader());
-        zk.close();
-        zk.close();
-
-        assertThat(Thread.interrupted()).isTrue();
-        assertThatThrownBy(zk::leader).hasMessage("the ensemble is closed");
+        LifecycleTest.closeWhileInterrupted(Zk.start(3));
     }
 
     @Test
@@ -129,25 +116,10 @@ final class ServerProcessTest {
     @Test
     void parallelEnsemblesGiveBackTheirSockets() throws Exception {
         assumeTrue(Files.isDirectory(Path.of("/proc/self/fd")));
-        runEnsemble(0);
+        LifecycleTest.runInParallel(2);
         long sockets = openSockets();
-        List<Callable<Boolean>> runs = IntStream.range(0, 24)
-                .<Callable<Boolean>>mapToObj(i -> () -> runEnsemble(i))
-                .toList();
-        try (var threads = Executors.newFixedThreadPool(8)) {
-            for (Future<Boolean> run : threads.invokeAll(runs)) {
-                assertThat(run.get()).isTrue();
-            }
-        }
+        LifecycleTest.runInParallel(16);
         assertThat(openSockets()).isLessThanOrEqualTo(sockets);
-    }
-
-    /// Returns whether the commands have reached the right ensemble.
-    private static boolean runEnsemble(int number) throws IOException {
-        try (Zk zk = Zk.builder().set("tickTime", 1000 + number).start()) {
-            zk.restart();
-            return conf(zk).contains("tickTime=" + (1000 + number) + "\n");
-        }
     }
 
     /// Includes selectors, which an ensemble's thread closes last.
@@ -195,11 +167,11 @@ final class ServerProcessTest {
             List.of(ofAnn, ofBob, plain).forEach(Zk::restart);
             System.setProperty(JAAS_FILE, file.toString());
             Configuration.setConfiguration(null);
-            try (var ann = logIn(ofAnn, "ann");
-                    var bob = logIn(ofBob, "bob");
-                    var stranger = logIn(ofAnn, "bob")) {
-                assertThat(identity(ann)).isEqualTo("ann");
-                assertThat(identity(bob)).isEqualTo("bob");
+            try (var ann = StockClient.logIn(ofAnn, "ann");
+                    var bob = StockClient.logIn(ofBob, "bob");
+                    var stranger = StockClient.logIn(ofAnn, "bob")) {
+                assertThat(ann.identity().getId()).isEqualTo("ann");
+                assertThat(bob.identity().getId()).isEqualTo("bob");
                 stranger.awaitState(KeeperState.AuthFailed);
             }
         } finally {
@@ -220,37 +192,17 @@ final class ServerProcessTest {
         return startWith(Map.of(JAAS_FILE, file.toString()), Zk.builder());
     }
 
-    private static StockClient logIn(Zk zk, String user) throws Exception {
-        return new StockClient(
-                zk.connectString(), Map.of("sasl.client", "true", "sasl.clientconfig", user, "fips-mode", "false"));
-    }
-
-    private static String identity(StockClient client) throws Exception {
-        client.zooKeeper.create("/own", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        return client.zooKeeper.getACL("/own", null).getFirst().getId().getId();
-    }
-
     @Test
     void keyStoresInSystemPropertiesApplyToOneEnsemble(@TempDir Path folder) throws Exception {
-        String keys = SettingsTest.createKeyStore(folder).toString();
         var properties = new HashMap<String, String>();
-        var tls = new HashMap<>(Map.of(
-                "ssl.keyStore.location",
-                keys,
-                "ssl.keyStore.password",
-                "secret",
-                "ssl.trustStore.location",
-                keys,
-                "ssl.trustStore.password",
-                "secret"));
+        Map<String, String> tls = TestKeys.settings(folder);
         tls.forEach((key, value) -> properties.put("zookeeper." + key, value));
-        tls.putAll(Map.of("client.secure", "true", "clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty"));
         ZkBuilder builder = Zk.builder().set("secureClientPort", 0);
         try (Zk zk = startWith(properties, builder)) {
             assertThatThrownBy(builder::start).hasMessageContaining("ssl.keyStore.location");
             zk.restart();
-            try (var client = new StockClient(zk.secureConnectString(), tls)) {
-                assertThat(identity(client)).isEqualTo("CN=test");
+            try (var client = StockClient.overTls(zk.secureConnectString(), tls)) {
+                assertThat(client.identity().getId()).isEqualTo("CN=test");
             }
         }
     }

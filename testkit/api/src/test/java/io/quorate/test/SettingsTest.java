@@ -3,13 +3,8 @@ package io.quorate.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -23,10 +18,18 @@ import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 final class SettingsTest {
     @Test
     void readsAZooCfgButIgnoresItsPortsFilesAndServers(@TempDir Path folder) throws Exception {
@@ -102,21 +105,15 @@ final class SettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void tlsClientsAreAuthenticatedByTheirCertificates(String protocol, @TempDir Path folder) throws Exception {
-        String keys = createKeyStore(folder).toString();
-        var tls = new HashMap<>(Map.of(
-                "ssl.keyStore.location", keys,
-                "ssl.keyStore.password", "secret",
-                "ssl.trustStore.location", keys,
-                "ssl.trustStore.password", "secret",
-                "ssl.enabledProtocols", protocol));
+        Map<String, String> tls = TestKeys.settings(folder);
+        tls.put("ssl.enabledProtocols", protocol);
         ZkBuilder builder = Zk.builder().set("secureClientPort", 0).set("client.portUnification", true);
         tls.forEach(builder::set);
-        tls.putAll(Map.of("client.secure", "true", "clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty"));
         byte[] large = new byte[500_000];
         new SplittableRandom(1).nextBytes(large);
         try (Zk zk = builder.start();
-                var secure = new StockClient(zk.secureConnectString(), tls);
-                var unified = new StockClient(zk.connectString(), tls);
+                var secure = StockClient.overTls(zk.secureConnectString(), tls);
+                var unified = StockClient.overTls(zk.connectString(), tls);
                 var plain = new StockClient(zk.connectString())) {
             secure.zooKeeper.create("/own", large, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
 
@@ -139,26 +136,8 @@ final class SettingsTest {
         }
     }
 
-    static Path createKeyStore(Path folder) throws Exception {
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
-        Collections.addAll(
-                command, "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1,dns:localhost".split(" ", -1));
-        Collections.addAll(command, "-storepass", "secret", "-keystore", "keys.p12");
-        assertThat(new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
-        Path file = folder.resolve("keys.p12");
-        KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
-        store.setCertificateEntry("trusted", store.getCertificate("mykey"));
-        try (OutputStream out = Files.newOutputStream(file)) {
-            store.store(out, "secret".toCharArray());
-        }
-        return file;
-    }
-
     @Test
+    @ResourceLock(Resources.SYSTEM_PROPERTIES)
     void clientsLogInBySasl(@TempDir Path folder) throws Exception {
         String property = "java.security.auth.login.config";
         Path jaas = Files.writeString(
@@ -170,10 +149,9 @@ final class SettingsTest {
         System.setProperty(property, jaas.toString());
         Configuration.setConfiguration(null);
         try (Zk zk = Zk.start();
-                var bob = new StockClient(zk.connectString(), loginAs("Client"));
-                var wrongPassword = new StockClient(zk.connectString(), loginAs("WrongPassword"))) {
-            bob.zooKeeper.create("/own", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-            assertThat(bob.zooKeeper.getACL("/own", null).getFirst().getId()).isEqualTo(new Id("sasl", "bob"));
+                var bob = StockClient.logIn(zk, "Client");
+                var wrongPassword = StockClient.logIn(zk, "WrongPassword")) {
+            assertThat(bob.identity()).isEqualTo(new Id("sasl", "bob"));
             wrongPassword.awaitState(KeeperState.AuthFailed);
         } finally {
             System.clearProperty(property);
@@ -181,12 +159,11 @@ final class SettingsTest {
         }
     }
 
-    private static Map<String, String> loginAs(String section) {
-        return Map.of("sasl.client", "true", "sasl.clientconfig", section, "fips-mode", "false");
-    }
-
     @Test
     void invalidOptionsAreExplained() {
+        assertThatThrownBy(Zk.builder().set("maxClientHoldMillis", "5s")::start)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("maxClientHoldMillis");
         assertThatThrownBy(Zk.builder().set("tickTime", "soon")::start).hasMessageContainingAll("tickTime", "soon");
         assertThatThrownBy(Zk.builder().set("secureClientPort", 0)::start)
                 .hasMessageContaining("ssl.keyStore.location");

@@ -13,6 +13,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -63,7 +64,15 @@ final class SpringTestListenerTest {
     @EnabledIfSystemProperty(named = "never", matches = "set")
     @ZkTest
     @SpringJUnitConfig(NoBeans.class)
-    static final class WithDefaultListeners extends Application {}
+    static final class WithDefaultListeners extends Application {
+        @Test
+        void springBootGetsTheConnectStringToo(Zk zk) {
+            try (var boot = SpringApplication.run(NoBeans.class)) {
+                assertThat(boot.getEnvironment().getProperty("spring.cloud.zookeeper.connect-string"))
+                        .isEqualTo(zk.connectString());
+            }
+        }
+    }
 
     @EnabledIfSystemProperty(named = "never", matches = "set")
     @ZkTest

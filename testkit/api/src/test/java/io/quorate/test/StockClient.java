@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.Id;
 import org.jspecify.annotations.Nullable;
 
 /// ZooKeeper's Java client, with a queue of the events that it has received.
@@ -41,6 +43,23 @@ final class StockClient implements AutoCloseable {
         awaitState(KeeperState.SyncConnected);
     }
 
+    static StockClient overTls(String connectString, Map<String, String> keys) throws Exception {
+        var all = new HashMap<>(keys);
+        all.putAll(Map.of("client.secure", "true", "clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty"));
+        return new StockClient(connectString, all);
+    }
+
+    /// @param section of the JAAS file
+    static StockClient logIn(Zk zk, String section) throws Exception {
+        return new StockClient(
+                zk.connectString(), Map.of("sasl.client", "true", "sasl.clientconfig", section, "fips-mode", "false"));
+    }
+
+    Id identity() throws KeeperException, InterruptedException {
+        zooKeeper.create("/own", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        return zooKeeper.getACL("/own", null).getFirst().getId();
+    }
+
     /// Sends a four-letter word.
     static String fourLetterWord(String address, String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(address))) {
@@ -49,9 +68,9 @@ final class StockClient implements AutoCloseable {
         }
     }
 
-    static void awaitInFlight(String address, int requests) throws IOException {
+    static void awaitInFlight(String address, int requests) throws IOException, InterruptedException {
         while (!fourLetterWord(address, "srvr").contains("Outstanding: " + requests + "\n")) {
-            Thread.onSpinWait();
+            Thread.sleep(1);
         }
     }
 

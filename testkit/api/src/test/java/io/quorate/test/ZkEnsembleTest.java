@@ -18,9 +18,12 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Uses the test kit as an application's tests would, with ZooKeeper's Java client.
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 final class ZkEnsembleTest {
     private static final long SEED = 1;
 
@@ -116,7 +119,8 @@ final class ZkEnsembleTest {
     }
 
     @ZkTest(servers = 3, seed = SEED)
-    void anotherServerLeadsWhenTheLeaderIsKilled(Zk ensemble) throws Exception {
+    void anotherServerLeadsWhenTheLeaderIsKilledEvenWithAFrozenClock(Zk ensemble) throws Exception {
+        ensemble.freeze();
         try (StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
             int leader = ensemble.leader();
@@ -125,6 +129,7 @@ final class ZkEnsembleTest {
             assertThat(ensemble.leader()).isNotIn(0, leader);
             try (StockClient late = new StockClient(ensemble.connectString(leader))) {
                 assertThat(late.exists("/a")).isTrue();
+                late.create("/b", CreateMode.PERSISTENT);
             }
         }
     }
@@ -179,24 +184,6 @@ final class ZkEnsembleTest {
         }
     }
 
-    @ZkTest(servers = 3, seed = SEED)
-    void advanceRemovesTtlAndContainerZnodesButKeepsConnectedSessions(Zk ensemble) throws Exception {
-        try (StockClient client = new StockClient(ensemble.connectString())) {
-            client.create("/mine", CreateMode.EPHEMERAL);
-            client.zooKeeper.create(
-                    "/ttl", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, null, 30_000);
-            client.create("/container", CreateMode.CONTAINER);
-            client.create("/container/child", CreateMode.PERSISTENT);
-            client.zooKeeper.delete("/container/child", -1);
-            ensemble.advance(Duration.ofSeconds(10));
-            assertThat(client.exists("/container")).isFalse();
-            assertThat(client.exists("/ttl")).isTrue();
-            ensemble.advance(Duration.ofHours(1));
-            assertThat(client.exists("/ttl")).isFalse();
-            assertThat(client.exists("/mine")).isTrue();
-        }
-    }
-
     @ZkTest(seed = SEED)
     void advanceExpiresTheSessionOfAnUnreachableClient(Zk ensemble) throws Exception {
         try (StockClient client = new StockClient(ensemble.connectString())) {
@@ -204,15 +191,6 @@ final class ZkEnsembleTest {
             ensemble.advance(Duration.ofSeconds(30));
             ensemble.heal();
             client.awaitState(KeeperState.Expired);
-        }
-    }
-
-    @ZkTest(servers = 3, seed = SEED)
-    void serversElectAndServeWithAFrozenClock(Zk ensemble) throws Exception {
-        ensemble.freeze();
-        ensemble.kill(ensemble.leader());
-        try (StockClient client = new StockClient(ensemble.connectString(ensemble.leader()))) {
-            client.create("/a", CreateMode.PERSISTENT);
         }
     }
 

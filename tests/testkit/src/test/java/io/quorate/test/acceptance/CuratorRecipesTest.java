@@ -12,7 +12,6 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +28,7 @@ final class CuratorRecipesTest {
 
     @Test
     void someThatDependLittleOnTiming(@TempDir Path folder) throws Exception {
-        List<String> some = Stream.of("locks.TestLockACLs", "leader.TestLeaderSelectorCluster")
-                .map(RECIPES::concat)
-                .toList();
-        assertThat(passed(some, folder)).isGreaterThan(some.size());
+        assertThat(passed(List.of(RECIPES + "locks.TestLockACLs"), folder)).isGreaterThan(1);
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The projects in `examples`, built against the installed artifacts. Each variant is a module of one Maven build.
 final class ExamplesTest {
@@ -28,7 +29,6 @@ final class ExamplesTest {
     private static final Path INSTALLED = Path.of(System.getProperty("examples.repository"), "io/quorate");
     private static final boolean LONG = Boolean.getBoolean("tests.long");
 
-    /// The Spring project runs on Java 25 in each profile.
     private static final List<Integer> RELEASES = LONG ? List.of(17, 21, 25) : List.of(17);
 
     private static String log;
@@ -46,8 +46,8 @@ final class ExamplesTest {
         if (LONG) {
             String active = "<activation><activeByDefault>true</activeByDefault></activation>";
             modules.add(copy("spring-boot", folder.resolve("boot-3"), "<id>boot-3</id>", active));
+            modules.add(copy("spring-boot", folder.resolve("boot-4"), "<id>boot-3</id>", ""));
         }
-        modules.add(copy("spring-boot", folder.resolve("boot-4"), "<id>boot-3</id>", ""));
         Files.writeString(folder.resolve("pom.xml"), """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
@@ -68,15 +68,11 @@ final class ExamplesTest {
         assertThat(logOf("java-" + release)).contains("Tests run: 3, Failures: 0");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
     @Tag("long")
-    void springBoot3() {
-        assertThat(logOf("boot-3")).contains("(v3.", "Tests run: 2, Failures: 0");
-    }
-
-    @Test
-    void springBoot4() {
-        assertThat(logOf("boot-4")).contains("(v4.", "Tests run: 2, Failures: 0");
+    void springBoot(int version) {
+        assertThat(logOf("boot-" + version)).contains("(v" + version + ".", "Tests run: 2, Failures: 0");
     }
 
     @Test

@@ -112,7 +112,7 @@ final class FaultsTest {
     private static int repliesBeforeALoss(long seed) throws Exception {
         try (Zk zk = Zk.start(1, seed);
                 var client = new StockClient(zk.connectString())) {
-            zk.lose(0.01);
+            zk.lose(0.05);
             int replies = 0;
             while (client.createAsync("/a", CreateMode.PERSISTENT_SEQUENTIAL).get() != null) {
                 replies++;

@@ -21,9 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Starting and closing ensembles in this process leaks no threads, ports or processes.
 @Timeout(300)
+@Isolated
 final class LifecycleTest {
     @AfterEach
     void assertNoLeaks() {

@@ -28,9 +28,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Before Java 21, one child process runs all ensembles. These tests force that by naming their own Java.
 @Timeout(300)
+@Isolated
 final class ServerProcessTest {
     private static final String JAAS_FILE = "java.security.auth.login.config";
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -20,16 +19,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.ResourceLockTarget;
-import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Execution(ExecutionMode.CONCURRENT)
-@ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 final class SettingsTest {
     @Test
     void readsAZooCfgButIgnoresItsPortsFilesAndServers(@TempDir Path folder) throws Exception {
@@ -133,29 +127,6 @@ final class SettingsTest {
             zk.heal();
             assertThat(secure.next().getPath()).isEqualTo("/late");
             assertThat(held.get()).isEqualTo("/late/own");
-        }
-    }
-
-    @Test
-    @ResourceLock(Resources.SYSTEM_PROPERTIES)
-    void clientsLogInBySasl(@TempDir Path folder) throws Exception {
-        String property = "java.security.auth.login.config";
-        Path jaas = Files.writeString(
-                folder.resolve("jaas.conf"), """
-                Server { %1$s required user_bob="secret"; };
-                Client { %1$s required username="bob" password="secret"; };
-                WrongPassword { %1$s required username="bob" password="wrong"; };
-                """.formatted("org.apache.zookeeper.server.auth.DigestLoginModule"));
-        System.setProperty(property, jaas.toString());
-        Configuration.setConfiguration(null);
-        try (Zk zk = Zk.start();
-                var bob = StockClient.logIn(zk, "Client");
-                var wrongPassword = StockClient.logIn(zk, "WrongPassword")) {
-            assertThat(bob.identity()).isEqualTo(new Id("sasl", "bob"));
-            wrongPassword.awaitState(KeeperState.AuthFailed);
-        } finally {
-            System.clearProperty(property);
-            Configuration.setConfiguration(null);
         }
     }
 

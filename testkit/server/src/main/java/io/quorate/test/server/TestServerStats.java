@@ -2,9 +2,7 @@ package io.quorate.test.server;
 
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.words.FourLetterAnswers;
-import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
-import io.quorate.metrics.MergedPathStats;
 import io.quorate.metrics.Sizes;
 import io.quorate.model.SessionId;
 import io.quorate.replica.SessionsAndWatches;
@@ -12,16 +10,11 @@ import io.quorate.replica.Status;
 import io.quorate.runtime.Version;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.transport.clients.statistics.Connections;
-import io.quorate.transport.quorum.LearnerConnection;
-import io.quorate.tree.Quota;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -116,43 +109,8 @@ final class TestServerStats implements ServerStats {
     }
 
     @Override
-    public SortedMap<String, String> changedSettings() {
-        return Collections.emptySortedMap();
-    }
-
-    @Override
-    public String initialConfiguration() {
-        return "";
-    }
-
-    @Override
-    public List<Peer> peers() {
-        return List.of();
-    }
-
-    @Override
-    public List<Quota> quotas() {
-        return List.of();
-    }
-
-    @Override
-    public @Nullable LastSnapshot lastSnapshot() {
-        return null;
-    }
-
-    @Override
     public Measurements measurements() {
         return measurements;
-    }
-
-    @Override
-    public MergedPathStats reads() {
-        return new MergedPathStats(List.of());
-    }
-
-    @Override
-    public MergedPathStats writes() {
-        return new MergedPathStats(List.of());
     }
 
     @Override
@@ -166,76 +124,7 @@ final class TestServerStats implements ServerStats {
     }
 
     @Override
-    public Sizes proposalSizes() {
-        return Sizes.NONE;
-    }
-
-    @Override
-    public boolean isResponsive() {
-        return true;
-    }
-
-    @Override
-    public long snapshotBytes() {
-        return 0;
-    }
-
-    @Override
-    public long freeLogBytes() {
-        return 0;
-    }
-
-    @Override
-    public long logBytes() {
-        return 0;
-    }
-
-    @Override
     public AtomicLong traceMask() {
         return traceMask;
-    }
-
-    @Override
-    public void resetTotals() {
-        // The test server has only per-connection counters.
-    }
-
-    @Override
-    public void resetConnections() {
-        // Test connections are short-lived, so their counters are not reset.
-    }
-
-    @Override
-    public void terminateSession(SessionId session) {
-        throw unsupported();
-    }
-
-    @Override
-    public void terminateConnection(InetSocketAddress remote) {
-        throw unsupported();
-    }
-
-    @Override
-    public void resetConnection(InetSocketAddress remote) {
-        throw unsupported();
-    }
-
-    private static UnsupportedOperationException unsupported() {
-        return new UnsupportedOperationException("no four-letter word uses this operation");
-    }
-
-    @Override
-    public List<LearnerConnection> observers() {
-        return List.of();
-    }
-
-    @Override
-    public LearnerTimes learnerTimes() {
-        return new LearnerTimes();
-    }
-
-    @Override
-    public void resetObservers() {
-        // A test ensemble has no observers.
     }
 }

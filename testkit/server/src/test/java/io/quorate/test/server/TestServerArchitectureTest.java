@@ -42,7 +42,6 @@ final class TestServerArchitectureTest {
                         "io.quorate.sasl",
                         "io.quorate.storage..",
                         "io.quorate.transport.clients.statistics",
-                        "io.quorate.transport.quorum",
                         "io.quorate.transport.tls",
                         "io.quorate.auth..",
                         "io.quorate.model..",

@@ -4,12 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.ElectionCodec;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCodec;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.server.quorum.FastLeaderElection;
@@ -25,6 +34,10 @@ final class PeerSeeds {
     private static final long FAILOVER_MARKER = 0x51756f7261746533L;
     private static final String CONFIG = "server.1=one:2888:3888:participant;0.0.0.0:2181\n"
             + "server.2=two:2888:3888:participant;0.0.0.0:2181\nversion=100000000";
+
+    private static final PeerCapabilities ALL =
+            new PeerCapabilities(Set.of(PeerCapabilities.Feature.values()), 1 << 20, 800, 1000);
+    private static final PeerReport REPORT = new PeerReport(true, 1, 2, 3, 4, List.of(new ServerId(2)));
 
     private PeerSeeds() {}
 
@@ -49,6 +62,7 @@ final class PeerSeeds {
         seeds.add("sync", packet(7, 0, null));
         byte[] failover = ZooKeeperRecords.joined(ints(0x10000), longs(0, FAILOVER_MARKER), ints(800), new byte[] {1});
         seeds.add("info-failover", packet(17, EPOCH_START, failover));
+        seeds.add("info-tagged", written(new PeerMessage.LeaderInfo(5, 0x10000, false, ALL)));
         seeds.add("hand-over", packet(1001, NO_ZXID, longs(2)));
         seeds.add("hand-over-refused", packet(1003, NO_ZXID, "server 2 is not in sync".getBytes(UTF_8)));
         seeds.add("last-move", packet(1005, zxid, null));
@@ -73,6 +87,9 @@ final class PeerSeeds {
         seeds.add("close-session", request(OpCode.CLOSE_SESSION, new byte[0]));
         byte[] zooKeepers = ZooKeeperRecords.bytes(new LearnerInfo(2, 0x10000, 0x100000000L));
         seeds.add("info-failover", packet(11, EPOCH_START, withFailoverFlag(zooKeepers)));
+        seeds.add(
+                "info-tagged",
+                written(new PeerMessage.LearnerInfo(false, 5, new ServerId(2), 0x10000, 0, ALL, REPORT)));
         seeds.add("hand-over-request", packet(1002, NO_ZXID, longs(2)));
     }
 
@@ -88,6 +105,12 @@ final class PeerSeeds {
 
     private static byte[] packet(int type, long zxid, byte @Nullable [] data) {
         return ZooKeeperRecords.bytes(new QuorumPacket(type, zxid, data, null));
+    }
+
+    private static byte[] written(PeerMessage message) {
+        JuteWriter out = new JuteWriter();
+        PeerCodec.write(message, out);
+        return out.toByteArray();
     }
 
     private static byte[] sessions() {
@@ -128,6 +151,9 @@ final class PeerSeeds {
             seeds.add("state-" + state, body(state, CONFIG));
         }
         seeds.add("suspicion", withFailoverFlag(body(1, CONFIG)));
+        Vote vote = new Vote(new ServerId(3), Zxid.ZERO, 1, 5);
+        var tagged = new ElectionNotification(ServerState.FOLLOWING, vote, 2, "", ALL, true, REPORT);
+        seeds.add("tagged", ElectionCodec.write(tagged));
         byte[] withoutVersion = Arrays.copyOf(body(0, ""), 40);
         seeds.add("short", withoutVersion);
         seeds.add("old", Arrays.copyOf(withoutVersion, 28));

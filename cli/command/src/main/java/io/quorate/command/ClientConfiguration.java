@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// shared with other clients.
 ///
 /// Stores are opened and logins are made only when a command needs them.
+///
+/// Operators have such a file already, and it keeps passwords out of `ps`. `zoo.cfg` is not on
+/// every machine, and its key is the server's identity. A command never switches to TLS by itself.
 public final class ClientConfiguration {
     public static final String VARIABLE = "QUORATE_CLIENT_CONFIGURATION";
     public static final String AUTH_VARIABLE = "QUORATE_AUTH";

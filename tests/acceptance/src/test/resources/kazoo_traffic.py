@@ -1,10 +1,11 @@
 """Runs a kazoo workload while servers are replaced: python3 kazoo_traffic.py CONNECT_STRING MILLIS
 
-MILLIS is the session timeout. Prints `ready`, then reads one command per line and replies to each with a line:
+MILLIS is the session timeout. Reads one command per line and replies to each with a line:
 
-    report  prints the number of operations and the longest time without a success, in milliseconds
-    pause   stops the workload and verifies that all acknowledged writes exist
-    end     closes all sessions
+    progress  waits for some more writes and turns at the lock
+    stall     prints the longest time without a success, in milliseconds
+    pause     stops the workload and verifies that all acknowledged writes exist
+    end       closes all sessions
 
 The script exits at the first unexpected result.
 """
@@ -20,7 +21,7 @@ from kazoo.handlers.threading import KazooTimeoutError
 from kazoo.retry import KazooRetry
 
 PATIENCE_SECONDS = 60
-PAUSE_SECONDS = 0.01
+PAUSE_SECONDS = 0.03
 LOST_ANSWER = (ConnectionLoss, OperationTimeoutError)
 ROOT = "/kazoo"
 
@@ -158,9 +159,15 @@ class Traffic:
 
     # ---- commands
 
-    def report(self):
-        return "writes %d %d lock %d %d" % (
-            self.writes.done, self.writes.take(), self.turns.done, self.turns.take())
+    def progress(self):
+        for activity in (self.writes, self.turns):
+            goal = activity.done + 5
+            while activity.done < goal:
+                time.sleep(PAUSE_SECONDS)
+        return "done"
+
+    def stall(self):
+        return max(self.writes.take(), self.turns.take())
 
     def pause(self):
         self.enough = True
@@ -213,7 +220,6 @@ def surprised(text):
 def main(connect_string, millis):
     traffic = Traffic(connect_string, int(millis))
     traffic.start()
-    print("ready", flush=True)
     for order in sys.stdin:
         print(getattr(traffic, order.strip())(), flush=True)
 

@@ -40,11 +40,10 @@ final class AddressChangesTest {
     }
 
     private void play(List<Flavor> flavors, List<Change> changes) throws Exception {
-        try (MovingEnsemble ensemble = new MovingEnsemble(testbed, flavors)) {
-            for (Change change : changes) {
-                ensemble.play(change);
-            }
-            ensemble.verify();
+        var ensemble = new MovingEnsemble(testbed, flavors);
+        for (Change change : changes) {
+            ensemble.play(change);
         }
+        ensemble.verify();
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
@@ -18,10 +19,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -32,7 +33,7 @@ import org.apache.zookeeper.data.Stat;
 
 /// Three servers whose addresses change while clients write. After each change all serve at their new addresses,
 /// the old ports are closed, clients keep their sessions, and no acknowledged write is lost.
-final class MovingEnsemble implements AutoCloseable {
+final class MovingEnsemble {
     private static final Map<String, String> SETTINGS =
             Map.of("reconfigEnabled", "true", "standaloneEnabled", "false", "skipACL", "yes");
 
@@ -53,14 +54,12 @@ final class MovingEnsemble implements AutoCloseable {
 
     MovingEnsemble(Testbed testbed, List<Flavor> flavors) throws Exception {
         ensemble = testbed.ensemble(flavors, SETTINGS).start();
-        specs = ensemble.members().stream()
-                .map(member -> ServerSpec.of(member.specification("participant")))
-                .toList();
+        specs = ensemble.members().stream().map(ServerSpec::of).toList();
         connectString = Stream.concat(specs.stream().map(ServerSpec::clientPort), vacant.stream())
                 .map(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(","));
-        workload = new Workload(
-                ensemble.connectString(), connectString, 2, new Workload.Pace(SESSION_MILLIS, Duration.ofMillis(5)));
+        var pace = new Workload.Pace(SESSION_MILLIS, Worker.PAUSE);
+        workload = testbed.closing(new Workload(ensemble.connectString(), connectString, 2, pace));
     }
 
     void play(Change change) throws Exception {
@@ -173,12 +172,6 @@ final class MovingEnsemble implements AutoCloseable {
                 first = image;
             }
         }
-        return java.util.Objects.requireNonNull(first);
-    }
-
-    @Override
-    public void close() {
-        workload.close();
-        ensemble.close();
+        return Objects.requireNonNull(first);
     }
 }

@@ -1,46 +1,26 @@
 package io.quorate.acceptance.addresses;
 
+import io.quorate.acceptance.harness.Member;
 import io.quorate.harness.Ports;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// A server's line in the configuration.
 ///
-/// @param clientAddress `host:port`; null if the line has none
-record ServerSpec(
-        int id,
-        String host,
-        int quorumPort,
-        int electionPort,
-        String role,
-        @Nullable String clientAddress) {
-    private static final Pattern LINE =
-            Pattern.compile("server\\.(\\d+)=([^:]+):(\\d+):(\\d+):(participant|observer)(?:;(.+))?");
+/// @param clientAddress `host:port`
+record ServerSpec(int id, String host, int quorumPort, int electionPort, String role, String clientAddress) {
 
-    static ServerSpec of(String line) {
-        Matcher parts = LINE.matcher(line);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException("not the line of a server: " + line);
-        }
+    static ServerSpec of(Member member) {
+        int quorumPort = Integer.parseInt(member.specification("participant").split(":", -1)[1]);
         return new ServerSpec(
-                Integer.parseInt(parts.group(1)),
-                parts.group(2),
-                Integer.parseInt(parts.group(3)),
-                Integer.parseInt(parts.group(4)),
-                parts.group(5),
-                parts.group(6));
+                member.id(), "127.0.0.1", quorumPort, member.electionPort(), "participant", member.address());
     }
 
     String line() {
-        String text = "server.%d=%s:%d:%d:%s".formatted(id, host, quorumPort, electionPort, role);
-        return clientAddress == null ? text : text + ";" + clientAddress;
+        return "server.%d=%s:%d:%d:%s;%s".formatted(id, host, quorumPort, electionPort, role, clientAddress);
     }
 
     int clientPort() {
-        String address = String.valueOf(clientAddress);
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+        return Integer.parseInt(clientAddress.substring(clientAddress.lastIndexOf(':') + 1));
     }
 
     List<Integer> ports() {
@@ -72,7 +52,7 @@ record ServerSpec(
         return new ServerSpec(id, host, quorumPort, electionPort, other, clientAddress);
     }
 
-    ServerSpec withClientAddress(@Nullable String address) {
+    ServerSpec withClientAddress(String address) {
         return new ServerSpec(id, host, quorumPort, electionPort, role, address);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.addresses;
 
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /// An ensemble before a change.
@@ -22,17 +23,13 @@ record Topology(List<ServerSpec> specs, int leader, List<Integer> vacant) {
     }
 
     /// The leader and a follower swap a value.
-    List<ServerSpec> swapped(Exchange exchange) {
+    List<ServerSpec> swapped(BinaryOperator<ServerSpec> exchange) {
         ServerSpec one =
                 specs.stream().filter(spec -> spec.id() == leader).findFirst().orElseThrow();
         ServerSpec other = follower();
         return all(spec -> spec.id() == one.id()
-                ? exchange.taking(one, other)
-                : spec.id() == other.id() ? exchange.taking(other, one) : spec);
-    }
-
-    interface Exchange {
-        ServerSpec taking(ServerSpec own, ServerSpec others);
+                ? exchange.apply(one, other)
+                : spec.id() == other.id() ? exchange.apply(other, one) : spec);
     }
 
     String vacantAddress(ServerSpec spec) {

@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Parallel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -41,10 +36,6 @@ final class BadDaysTest {
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
-
-    private interface Phase {
-        void of(Trial trial) throws Exception;
-    }
 
     @Test
     void quorateIsNoWorseThanZooKeeper() throws Exception {
@@ -87,53 +78,24 @@ final class BadDaysTest {
                 .map(Flavor::valueOf)
                 .toList();
         var trials = new ArrayList<Trial>();
-        var results = new ConcurrentHashMap<Trial, Result>();
+        List<Row> rows = schedules.stream()
+                .map(schedule -> new Row(schedule, new ConcurrentHashMap<>()))
+                .toList();
         try {
             for (Schedule schedule : schedules) {
-                flavors.forEach(flavor -> trials.add(new Trial(testbed, schedule, flavor, BadDaysTest::launch)));
+                flavors.forEach(flavor -> trials.add(new Trial(testbed, schedule, flavor)));
             }
-            inParallel(trials, Trial::startServers);
-            inParallel(trials, Trial::startClients);
-            inParallel(trials, trial -> {
+            Parallel.forEach(trials, Trial::startServers);
+            Parallel.forEach(trials, Trial::startClients);
+            Parallel.forEach(trials, trial -> {
                 String timeline = "%s-%s-%d.txt".formatted(trial.schedule.name(), trial.flavor, round + 1);
-                results.put(trial, trial.run(REPORT.resolve(timeline)));
+                rows.get(schedules.indexOf(trial.schedule))
+                        .results()
+                        .put(trial.flavor, trial.run(REPORT.resolve(timeline)));
             });
         } finally {
-            inParallel(trials, Trial::close);
+            Parallel.forEach(trials, Trial::close);
         }
-        return schedules.stream().map(schedule -> rowOf(schedule, results)).toList();
-    }
-
-    private static Row rowOf(Schedule schedule, Map<Trial, Result> results) {
-        var byFlavor = new EnumMap<Flavor, Result>(Flavor.class);
-        results.forEach((trial, result) -> {
-            if (trial.schedule.equals(schedule)) {
-                byFlavor.put(trial.flavor, result);
-            }
-        });
-        return new Row(schedule, byFlavor);
-    }
-
-    private static void launch(Member server) {
-        String home = System.getProperty("baddays.home");
-        if (home != null && server.flavor() == Flavor.QUORATE) {
-            server.startFrom(Path.of(home).toAbsolutePath());
-        } else {
-            server.start();
-        }
-    }
-
-    private static void inParallel(List<Trial> trials, Phase phase) throws Exception {
-        List<Callable<Trial>> tasks = trials.stream()
-                .<Callable<Trial>>map(trial -> () -> {
-                    phase.of(trial);
-                    return trial;
-                })
-                .toList();
-        try (var threads = Executors.newCachedThreadPool()) {
-            for (Future<Trial> task : threads.invokeAll(tasks)) {
-                var _ = task.get();
-            }
-        }
+        return rows;
     }
 }

@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// One schedule against one system. Call {@link #startServers}, {@link #startClients} and {@link #run}, in this order.
@@ -42,7 +41,6 @@ final class Trial implements AutoCloseable {
 
     final Schedule schedule;
     final Flavor flavor;
-    private final Consumer<Member> launcher;
     private final Ensemble ensemble;
     private final Journal journal = new Journal();
     private final List<HangingDisk> disks = new ArrayList<>();
@@ -54,11 +52,9 @@ final class Trial implements AutoCloseable {
 
     private final List<String> dying = new ArrayList<>();
 
-    /// @param launcher starts a server of the flavor
-    Trial(Testbed testbed, Schedule schedule, Flavor flavor, Consumer<Member> launcher) {
+    Trial(Testbed testbed, Schedule schedule, Flavor flavor) {
         this.schedule = schedule;
         this.flavor = flavor;
-        this.launcher = launcher;
         ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(Collections.nCopies(3, flavor)), SHIPPED)
                 .asProcesses();
         kazoo = testbed.closing(new KazooClients(testbed.directory(), journal));
@@ -70,11 +66,20 @@ final class Trial implements AutoCloseable {
             assertThat(member.config()).content().doesNotContain("leaderTimeoutMillis", "maxClientHoldMillis");
             disks.add(new HangingDisk(member));
         }
-        launcher.accept(ensemble.member(1));
-        launcher.accept(ensemble.member(3));
+        launch(ensemble.member(1));
+        launch(ensemble.member(3));
         ensemble.awaitServing();
-        launcher.accept(ensemble.member(2));
+        launch(ensemble.member(2));
         ensemble.awaitServing();
+    }
+
+    private void launch(Member server) {
+        String home = System.getProperty("baddays.home");
+        if (home != null && flavor == Flavor.QUORATE) {
+            server.startFrom(Path.of(home).toAbsolutePath());
+        } else {
+            server.start();
+        }
     }
 
     void startClients() throws Exception {
@@ -162,7 +167,7 @@ final class Trial implements AutoCloseable {
                 disk.resume();
                 network.heal();
             }
-            case KILL, STOP -> launcher.accept(target);
+            case KILL, STOP -> launch(target);
         }
         note("the fault is over");
         if (fault.kind() == Fault.Kind.KILL || fault.kind() == Fault.Kind.STOP) {

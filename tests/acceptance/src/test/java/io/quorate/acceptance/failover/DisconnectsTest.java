@@ -95,7 +95,7 @@ final class DisconnectsTest {
         List<StockClient> clients =
                 ensemble.members().stream().map(loads::connect).toList();
 
-        LeaderChange.moveTo(ensemble.followers().getFirst());
+        Disruption.handOverTo(ensemble.followers().getFirst());
 
         for (StockClient client : clients) {
             client.awaitEvent(KeeperState.Disconnected);
@@ -111,13 +111,13 @@ final class DisconnectsTest {
     void aSnapshotDisconnectsAClientWithAWatchButNoIdleClient() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("forceSnapshotSync", "true")))
                 .start();
-        LeaderChange.moveTo(ensemble.member(3));
+        Disruption.handOverTo(ensemble.member(3));
         Member follower = ensemble.member(1);
         StockClient idle = loads.connect(follower);
         StockClient watching = loads.connect(follower);
         assertThat(watching.zk().exists("/later", true)).isNull();
 
-        LeaderChange.moveTo(ensemble.member(2));
+        Disruption.handOverTo(ensemble.member(2));
 
         watching.awaitEvent(KeeperState.Disconnected);
         idle.create("/later");

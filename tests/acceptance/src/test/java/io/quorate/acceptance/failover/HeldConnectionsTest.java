@@ -1,7 +1,7 @@
 package io.quorate.acceptance.failover;
 
-import static io.quorate.acceptance.failover.LeaderChange.PARTITION;
-import static io.quorate.acceptance.failover.LeaderChange.STOP;
+import static io.quorate.acceptance.failover.Disruption.PARTITION;
+import static io.quorate.acceptance.failover.Disruption.STOP;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Connections survive a change of leader together with the features that they use.
 final class HeldConnectionsTest {
     /// These need no process. Each follows a handover on request.
-    private static final List<LeaderChange> CHANGES = List.of(STOP, PARTITION);
+    private static final List<Disruption> CHANGES = List.of(STOP, PARTITION);
 
     private static final String LOGINS = """
             Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_alice="wonder"; };
@@ -114,29 +114,20 @@ final class HeldConnectionsTest {
     }
 
     @Test
-    void localAndUpgradedSessionsContinue() throws Exception {
-        Ensemble ensemble = testbed.proxiedEnsemble(
-                        3,
-                        Load.settings(Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true")))
-                .start();
-        loads.addCounters(ensemble.member(1), ensemble.member(2));
-        StockClient upgraded = loads.connect(ensemble.member(1));
+    void localAndUpgradedSessionsContinueAlsoAtAnObserver() throws Exception {
+        var plan = new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4));
+        var settings = Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
+        Ensemble ensemble =
+                testbed.proxiedEnsemble(plan, Load.settings(settings)).start();
+        loads.addCounters(ensemble.member(1), ensemble.member(4));
+        StockClient upgraded = loads.connect(ensemble.member(4));
         upgraded.create("/upgraded", CreateMode.EPHEMERAL);
+        loads.add(new Counter(upgraded, upgraded, "/global", Counter.OPEN, Integer.BYTES));
 
         survive(ensemble);
 
         assertThat(ensemble.member(1).metric("zk_global_sessions")).isOne();
         upgraded.assertOwns("/upgraded");
-        Counter.assertUndisturbed(upgraded);
-    }
-
-    @Test
-    void anObserverKeepsItsClients() throws Exception {
-        Ensemble ensemble = testbed.proxiedEnsemble(
-                        new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4)), Load.settings(Map.of()))
-                .start();
-        loads.addCounters(ensemble.member(4), ensemble.member(1));
-        survive(ensemble);
     }
 
     @Test
@@ -145,7 +136,7 @@ final class HeldConnectionsTest {
         Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("reconfigEnabled", "true", "skipACL", "yes")))
                 .start();
         Member removed = ensemble.member(3);
-        LeaderChange.moveTo(removed);
+        Disruption.handOverTo(removed);
         loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
         StockClient operator = loads.connect(ensemble.member(1));
 
@@ -174,7 +165,7 @@ final class HeldConnectionsTest {
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.start();
         loads.addCounters(ensemble.member(1), ensemble.member(2));
-        LeaderChange.moveTo(leader);
+        Disruption.handOverTo(leader);
         loads.awaitProgress();
 
         StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));

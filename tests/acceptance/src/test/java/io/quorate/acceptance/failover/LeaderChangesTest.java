@@ -1,10 +1,10 @@
 package io.quorate.acceptance.failover;
 
-import static io.quorate.acceptance.failover.LeaderChange.FREEZE;
-import static io.quorate.acceptance.failover.LeaderChange.KILL;
-import static io.quorate.acceptance.failover.LeaderChange.PARTITION;
-import static io.quorate.acceptance.failover.LeaderChange.REQUEST;
-import static io.quorate.acceptance.failover.LeaderChange.STOP;
+import static io.quorate.acceptance.failover.Disruption.FREEZE;
+import static io.quorate.acceptance.failover.Disruption.HANDOVER;
+import static io.quorate.acceptance.failover.Disruption.KILL;
+import static io.quorate.acceptance.failover.Disruption.PARTITION;
+import static io.quorate.acceptance.failover.Disruption.STOP;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
@@ -25,18 +25,19 @@ final class LeaderChangesTest {
 
     @Test
     void clientsNoticeNoKindOfChange() throws Exception {
-        survive(List.of(LeaderChange.values()));
+        survive(List.of(STOP, KILL, HANDOVER, FREEZE, PARTITION));
     }
 
     /// The handovers that prepare these changes come on top.
     @Test
     @Tag("long")
     void clientsNoticeNoneOfAHundredChanges() throws Exception {
-        List<LeaderChange> ten = List.of(STOP, KILL, REQUEST, FREEZE, REQUEST, KILL, STOP, REQUEST, PARTITION, REQUEST);
+        List<Disruption> ten =
+                List.of(STOP, KILL, HANDOVER, FREEZE, HANDOVER, KILL, STOP, HANDOVER, PARTITION, HANDOVER);
         survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList());
     }
 
-    private void survive(List<LeaderChange> changes) throws Exception {
+    private void survive(List<Disruption> changes) throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of()));
         Member first = ensemble.member(1);
         Member second = ensemble.member(2);

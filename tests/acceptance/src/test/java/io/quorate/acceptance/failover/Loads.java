@@ -40,14 +40,12 @@ final class Loads {
     }
 
     /// Makes `victim` the leader before each change, so that no other server is stopped or cut off.
-    void survive(List<LeaderChange> changes, Ensemble ensemble, Member victim) {
+    void survive(List<Disruption> changes, Ensemble ensemble, Member victim) {
         awaitProgress();
-        for (LeaderChange change : changes) {
-            LeaderChange.moveTo(victim);
+        for (Disruption change : changes) {
+            Disruption.handOverTo(victim);
             awaitProgress();
-            change.replace(victim, ensemble);
-            awaitProgress();
-            change.undo(victim, ensemble);
+            change.replace(victim, ensemble, this::awaitProgress);
             ensemble.awaitServing();
         }
     }

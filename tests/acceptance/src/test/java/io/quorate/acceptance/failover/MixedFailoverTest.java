@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Quorate keeps its clients in an ensemble with ZooKeeper's servers.
 final class MixedFailoverTest {
@@ -74,19 +74,9 @@ final class MixedFailoverTest {
         finish(ensemble);
     }
 
-    @Test
-    void clientsSurviveBrokenLinksToAZooKeeperLeaderThatStays() throws Exception {
-        breakLinks(APACHE);
-    }
-
     @ParameterizedTest
-    @Tag("long")
-    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "APACHE_.*")
-    void clientsSurviveBrokenLinksToALeaderOfAnOlderRelease(Flavor release) throws Exception {
-        breakLinks(release);
-    }
-
-    private void breakLinks(Flavor zooKeeper) throws Exception {
+    @MethodSource("io.quorate.acceptance.failover.SessionMovesTest#zooKeepers")
+    void clientsSurviveBrokenLinksToAZooKeeperLeaderThatStays(Flavor zooKeeper) throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(zooKeeper, zooKeeper, QUORATE), Map.of()).startLedBy(2);
         Member leader = ensemble.member(2);
@@ -110,7 +100,7 @@ final class MixedFailoverTest {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of()).startLedBy(3);
         loads.addCounters(ensemble.member(1));
-        loads.survive(List.of(LeaderChange.REQUEST, LeaderChange.STOP), ensemble, ensemble.member(3));
+        loads.survive(List.of(Disruption.HANDOVER, Disruption.STOP), ensemble, ensemble.member(3));
         finish(ensemble);
     }
 
@@ -125,7 +115,7 @@ final class MixedFailoverTest {
                 ensemble.awaitServing();
                 try (var session = new RawSession(ensemble.member(2), Load.SESSION_MILLIS)) {
                     Future<?> client = threads.submit(() -> writeAndSyncUntilClosed(session));
-                    LeaderChange.moveTo(ensemble.member(round % 2 == 0 ? 1 : 3));
+                    Disruption.handOverTo(ensemble.member(round % 2 == 0 ? 1 : 3));
                     client.get();
                 }
             }

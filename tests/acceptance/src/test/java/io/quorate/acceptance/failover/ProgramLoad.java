@@ -10,13 +10,11 @@ import java.nio.file.Path;
 
 /// A client in another language that works like a {@link Counter}. It repeats each line of its input after two more
 /// rounds, ends after `finish`, and exits with an error at the first unexpected result.
-final class ProgramLoad implements Load {
+record ProgramLoad(InteractiveProcess program) implements Load {
     private static final String SESSION = Integer.toString(SESSION_MILLIS);
 
-    private final InteractiveProcess program;
-
     private ProgramLoad(Command command, Path directory) {
-        program = InteractiveProcess.with(command, directory);
+        this(InteractiveProcess.with(command, directory));
     }
 
     static ProgramLoad kazoo(Member server, Path directory) {

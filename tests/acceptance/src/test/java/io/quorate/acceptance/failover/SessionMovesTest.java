@@ -1,5 +1,6 @@
 package io.quorate.acceptance.failover;
 
+import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,17 +13,17 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A Quorate leader commits a txn when a session moves. ZooKeeper's followers log, apply and reload it.
 final class SessionMovesTest {
@@ -39,19 +40,13 @@ final class SessionMovesTest {
                 .count();
     }
 
-    @Test
-    void aClientMovesToZooKeeperAndBack() throws Exception {
-        moveToAndFrom(Flavor.APACHE);
+    static List<Flavor> zooKeepers() {
+        return Variants.of(List.of(APACHE), List.copyOf(EnumSet.complementOf(EnumSet.of(QUORATE, APACHE))));
     }
 
     @ParameterizedTest
-    @Tag("long")
-    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "APACHE_.*")
-    void aClientMovesToAnOlderReleaseAndBack(Flavor release) throws Exception {
-        moveToAndFrom(release);
-    }
-
-    private void moveToAndFrom(Flavor flavor) throws Exception {
+    @MethodSource("zooKeepers")
+    void aClientMovesToZooKeeperAndBack(Flavor flavor) throws Exception {
         // An election on a busy machine could make ZooKeeper the leader.
         Ensemble ensemble = testbed.ensemble(List.of(QUORATE, QUORATE, flavor), Map.of("leaderTimeoutMillis", "0"))
                 .startLedBy(2);

@@ -9,18 +9,14 @@ import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.load.Digests;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 
 /// Clients that write while files are damaged, and the final comparison of the servers.
 final class Load implements AutoCloseable {
     private static final Workload.Pace PACE = new Workload.Pace(60_000, Duration.ofMillis(5));
-
-    /// A server records its digest at each zxid that is a multiple of this.
-    private static final int TXNS_PER_DIGEST = 128;
 
     private final Ensemble ensemble;
     private final Workload workload;
@@ -40,17 +36,13 @@ final class Load implements AutoCloseable {
         workload.awaitProgress();
         workload.pause();
         List<Member> servers = ensemble.running();
-        Eventually.passes("all servers report the same digest", () -> {
+        long before = Digests.newestZxid(servers);
+        Eventually.passes("writes cause another digest", () -> {
             try (StockClient client = StockClient.connect(servers)) {
-                Flood.create(client.zk(), "/digest-" + client.zk().getSessionId(), TXNS_PER_DIGEST);
-            }
-            TreeImage _ = Agreement.assertSameTrees(ensemble);
-            Map<Long, Long> first = servers.getFirst().digests();
-            long newest = Collections.max(first.keySet());
-            for (Member member : servers) {
-                assertThat(member.digests()).as("%s", member).containsEntry(newest, first.get(newest));
+                Flood.create(client.zk(), "/digest-" + client.zk().getSessionId(), Digests.TXNS_PER_DIGEST);
             }
         });
+        Digests.assertEqual(servers, before);
         TreeImage image = Agreement.assertSameTrees(ensemble);
         workload.verify(image);
         assertThat(image.znodes()).containsKeys("/in-snapshot/99-", "/in-log/39-");

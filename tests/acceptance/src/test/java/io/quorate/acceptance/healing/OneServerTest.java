@@ -68,6 +68,11 @@ final class OneServerTest {
     }
 
     @Test
+    void aFollowerThatHasLostAllFilesRejoins() throws Exception {
+        aStoppedServerHealsAtItsStart(Fault.EMPTY_DIRECTORY, Mode.FOLLOWER);
+    }
+
+    @Test
     void aFollowerFindsTheDamageInItsOnlySnapshotWhileItRuns() throws Exception {
         aRunningServerFindsTheDamage(new Fault(Harm.ZEROED_BLOCK, Target.ONLY_SNAPSHOT), Mode.FOLLOWER);
     }
@@ -80,6 +85,11 @@ final class OneServerTest {
         Load load = testbed.closing(new Load(ensemble));
         Member victim = inRole(ensemble, role);
         damageAndRestart(victim, victim.data(), fault, load);
+        // From here on, each election and each write needs the healed server.
+        Eventually.holds(victim + " may vote", () -> !victim.ask("cond").contains("rejoining"));
+        Member leader = ensemble.leader();
+        (leader == victim ? ensemble.followers().getFirst() : leader).stop();
+        ensemble.awaitServing();
         assertFilesAreWhole(victim, load.finish());
     }
 

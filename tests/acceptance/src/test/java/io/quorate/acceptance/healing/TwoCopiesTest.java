@@ -13,12 +13,13 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.healing.Fault.Target;
 import io.quorate.harness.Eventually;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,10 +57,8 @@ final class TwoCopiesTest {
         Ensemble ensemble = newEnsemble();
         TreeImage _ = writeWithoutTheThird(ensemble);
         List<Member> victims = ensemble.allExcept(ensemble.member(3));
-        var before = new TreeMap<Path, Integer>();
+        Map<Path, Integer> before = damage(victims, new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG));
         for (Member victim : victims) {
-            Path _ = new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG).applyTo(victim.data(), victim.data());
-            before.putAll(checksums(victim));
             // A damaged server waits this long for a quorum before it ends.
             victim.configure("initLimit=1");
         }
@@ -83,20 +82,16 @@ final class TwoCopiesTest {
         Ensemble ensemble = newEnsemble();
         TreeImage acknowledged = writeWithoutTheThird(ensemble);
         Member victim = ensemble.member(2);
-        Path _ = fault.applyTo(victim.data(), victim.data());
-        Map<Path, Integer> before = checksums(victim);
+        Map<Path, Integer> before = damage(List.of(victim), fault);
 
         victim.start();
         ensemble.member(3).start();
         if (serveOrSayWhyNot(ensemble, List.of(victim))) {
-            ensemble.awaitServing();
-            assertThat(Agreement.assertSameTrees(ensemble).differences(acknowledged))
-                    .isEmpty();
+            assertServes(acknowledged, ensemble);
         } else {
-            assertThat(checksums(victim)).containsAllEntriesOf(before);
+            assertThat(checksums(List.of(victim))).containsAllEntriesOf(before);
         }
-        assertThat(Agreement.assertSameTrees(ensemble.start()).differences(acknowledged))
-                .isEmpty();
+        assertServes(acknowledged, ensemble.start());
     }
 
     @ParameterizedTest
@@ -106,11 +101,7 @@ final class TwoCopiesTest {
         Ensemble ensemble = newEnsemble();
         TreeImage acknowledged = writeWithoutTheThird(ensemble);
         List<Member> victims = ensemble.allExcept(ensemble.member(3));
-        var before = new TreeMap<Path, Integer>();
-        for (Member victim : victims) {
-            Path _ = fault.applyTo(victim.data(), victim.data());
-            before.putAll(checksums(victim));
-        }
+        Map<Path, Integer> before = damage(victims, fault);
 
         // Two empty servers that reach no other would begin a second history, so the first one must know better.
         ensemble.member(3).start();
@@ -118,9 +109,7 @@ final class TwoCopiesTest {
         awaitServingOrReason(ensemble, victims.subList(0, 1));
         victims.getLast().start();
         if (serveOrSayWhyNot(ensemble, victims)) {
-            ensemble.awaitServing();
-            assertThat(Agreement.assertSameTrees(ensemble).differences(acknowledged))
-                    .isEmpty();
+            assertServes(acknowledged, ensemble);
             return;
         }
         Eventually.passes("a server says what to type", () -> {
@@ -175,17 +164,24 @@ final class TwoCopiesTest {
         return ensemble.members().stream().anyMatch(member -> member.mode().isPresent());
     }
 
-    private static Map<Path, Integer> checksums(List<Member> members) {
-        var checksums = new TreeMap<Path, Integer>();
-        members.forEach(member -> checksums.putAll(checksums(member)));
-        return checksums;
+    private static void assertServes(TreeImage acknowledged, Ensemble ensemble) throws Exception {
+        ensemble.awaitServing();
+        TreeImage served = Agreement.assertSameTrees(ensemble);
+        assertThat(served.differences(acknowledged)).isEmpty();
+    }
+
+    /// Returns the checksums of the damaged files.
+    private static Map<Path, Integer> damage(List<Member> victims, Fault fault) throws IOException {
+        for (Member victim : victims) {
+            fault.applyTo(victim.data(), victim.data());
+        }
+        return checksums(victims);
     }
 
     /// Of the snapshots and log files.
-    private static Map<Path, Integer> checksums(Member member) {
-        var checksums = new TreeMap<Path, Integer>();
-        Stream.concat(member.data().snapshots().stream(), member.data().logs().stream())
-                .forEach(file -> checksums.put(file, Arrays.hashCode(DataFiles.content(file))));
-        return checksums;
+    private static Map<Path, Integer> checksums(List<Member> members) {
+        return members.stream()
+                .flatMap(member -> Stream.concat(member.data().snapshots().stream(), member.data().logs().stream()))
+                .collect(Collectors.toMap(file -> file, file -> Arrays.hashCode(DataFiles.content(file))));
     }
 }

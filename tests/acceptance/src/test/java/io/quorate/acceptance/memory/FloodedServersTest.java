@@ -111,7 +111,7 @@ final class FloodedServersTest {
         return ensemble.running().size() == ensemble.members().size();
     }
 
-    private static void assertAlive(Ensemble ensemble) throws Exception {
+    static void assertAlive(Ensemble ensemble) throws Exception {
         for (Member member : ensemble.members()) {
             assertThat(member.alive()).as("%s\n%s", member, member.lastLines()).isTrue();
             assertThat(member.logLines()).noneMatch(line -> line.contains("OutOfMemoryError"));

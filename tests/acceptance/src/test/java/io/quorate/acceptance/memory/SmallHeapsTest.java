@@ -37,13 +37,6 @@ final class SmallHeapsTest {
         }
     }
 
-    private static void assertNoneRanOutOfMemory(Ensemble ensemble) throws Exception {
-        for (Member member : ensemble.members()) {
-            assertThat(member.alive()).as("%s\n%s", member, member.lastLines()).isTrue();
-            assertThat(member.logLines()).noneMatch(line -> line.contains("OutOfMemoryError"));
-        }
-    }
-
     @Test
     void migrateRefusesAndServersThatAreReplacedByHandStillGrow() throws Exception {
         Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of());
@@ -74,7 +67,7 @@ final class SmallHeapsTest {
         follower.start(QUORATE);
         follower.awaitServing();
         assertThat(follower.logAfter(lines)).contains("Installed the snapshot");
-        assertNoneRanOutOfMemory(ensemble);
+        FloodedServersTest.assertAlive(ensemble);
     }
 
     @Test
@@ -101,6 +94,6 @@ final class SmallHeapsTest {
                 "the observer serves",
                 Duration.ofMinutes(3),
                 () -> observer.mode().isPresent());
-        assertNoneRanOutOfMemory(ensemble);
+        FloodedServersTest.assertAlive(ensemble);
     }
 }

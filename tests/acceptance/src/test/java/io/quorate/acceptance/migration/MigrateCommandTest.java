@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
@@ -12,8 +14,8 @@ import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,7 +26,7 @@ final class MigrateCommandTest {
     final Testbed testbed = new Testbed();
 
     private Ensemble threeOfApache() {
-        return testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "1000"));
+        return testbed.ensemble(APACHE);
     }
 
     private Path plan(Ensemble ensemble) throws IOException {
@@ -48,7 +50,7 @@ final class MigrateCommandTest {
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
         Ensemble ensemble = threeOfApache().start();
         Path plan = plan(ensemble);
-        try (var writing = Traffic.writers(ensemble)) {
+        try (var writing = new Workload(ensemble, 2, new Workload.Pace(18_000, Worker.PAUSE))) {
             Member leader = ensemble.leader();
 
             String forth = migrate(plan, "--yes").succeeded();
@@ -57,12 +59,12 @@ final class MigrateCommandTest {
             for (Member member : ensemble.members()) {
                 assertThat(isQuorate(member)).isTrue();
             }
-            writing.throwIfFailed();
+            writing.awaitProgress();
             assertThat(migrate(plan).succeeded()).endsWith("There is nothing to do.\n");
 
             assertThat(migrate(plan, "--back", "--yes").succeeded())
                     .endsWith("Done: all 3 servers are Apache ZooKeeper.\n");
-            writing.throwIfFailed();
+            writing.awaitProgress();
             writing.pause();
             TreeImage image = Agreement.assertSameTrees(ensemble);
             writing.verify(image);
@@ -84,7 +86,7 @@ final class MigrateCommandTest {
 
         // The second server fails to start.
         int second = ensemble.followers().get(1).id();
-        Files.writeString(plan, "server." + second + ".quorate.start=true\n", java.nio.file.StandardOpenOption.APPEND);
+        Files.writeString(plan, "server." + second + ".quorate.start=true\n", StandardOpenOption.APPEND);
 
         Outcome stopped = migrate(plan, "--yes", "--patience", "15");
         assertThat(stopped.exitCode()).isEqualTo(1);
@@ -107,11 +109,12 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void nothingIsTouchedIfAConfigurationIsNotSupported() throws Exception {
+    void nothingIsTouchedIfAConfigurationIsNotSupportedOrAServerIsAway() throws Exception {
         Ensemble ensemble = threeOfApache().start();
         Path plan = plan(ensemble);
         Path config = ensemble.member(2).config();
-        Files.writeString(config, Files.readString(config) + "sslQuorum=true\n");
+        String supported = Files.readString(config);
+        Files.writeString(config, supported + "sslQuorum=true\n");
         Outcome refused = migrate(plan, "--yes");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.out().replaceAll("\\s+", " "))
@@ -119,16 +122,12 @@ final class MigrateCommandTest {
                         "A server of Quorate would not start: sslQuorum=true requires TLS: expected ssl.quorum.keyStore.location")
                 .endsWith("Not ready: correct the errors first. Nothing was changed. ");
         assertThat(ensemble.running()).hasSize(3);
-    }
 
-    @Test
-    void nothingIsTouchedWhileAServerIsAway() throws Exception {
-        Ensemble ensemble = threeOfApache().start();
-        Path plan = plan(ensemble);
+        Files.writeString(config, supported);
         ensemble.followers().getFirst().stop();
-        Outcome refused = migrate(plan, "--yes");
-        assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.out()).contains("It does not answer").contains("Nothing was changed.");
+        Outcome away = migrate(plan, "--yes");
+        assertThat(away.exitCode()).isEqualTo(1);
+        assertThat(away.out()).contains("It does not answer", "Nothing was changed.");
     }
 
     @Test

@@ -14,13 +14,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Shows the progress of a migration on a terminal, if one is named with `-Dmigration.board=/dev/tty`.
 final class ProgressDisplay {
     private static final String TERMINAL = System.getProperty("migration.board", "");
+    static final boolean IS_SHOWN = !TERMINAL.isEmpty();
     private static final String START = "\u001b[H\u001b[2J";
     private static final String GREEN = "\u001b[32m";
     private static final String YELLOW = "\u001b[33m";
@@ -29,11 +30,12 @@ final class ProgressDisplay {
 
     private final Ensemble ensemble;
     private final Map<Integer, Flavor> flavors = new HashMap<>();
-    private final Map<String, Map<String, Duration>> stalls = new LinkedHashMap<>();
+
+    /// The cells of the table so far, by the title of their row.
+    private final Map<String, String> rows = new LinkedHashMap<>();
 
     ProgressDisplay(Ensemble ensemble) {
         this.ensemble = ensemble;
-        ensemble.members().forEach(member -> flavors.put(member.id(), member.flavor()));
     }
 
     void replaced(Member member, Flavor flavor) {
@@ -41,18 +43,19 @@ final class ProgressDisplay {
     }
 
     void ended(String phase, Map<String, Duration> longest) {
-        stalls.put(phase, longest);
+        rows.merge("longest wait, in ms", "%18s".formatted(phase), String::concat);
+        longest.forEach((client, wait) -> rows.merge(client, "%18d".formatted(wait.toMillis()), String::concat));
     }
 
     /// @param now the current step
     void show(String now) {
-        if (TERMINAL.isEmpty()) {
+        if (!IS_SHOWN) {
             return;
         }
         var lines = new ArrayList<>(List.of(BOLD + "Three servers change hands while their clients work" + PLAIN, ""));
         ensemble.members().forEach(member -> lines.add(line(member)));
         lines.addAll(List.of("", now, ""));
-        lines.addAll(table());
+        rows.forEach((title, cells) -> lines.add("  %-24s%s".formatted(title, cells)));
         try {
             Files.writeString(Path.of(TERMINAL), START + String.join("\n", lines) + "\n", StandardOpenOption.WRITE);
         } catch (IOException e) {
@@ -64,27 +67,7 @@ final class ProgressDisplay {
         Flavor flavor = flavors.getOrDefault(member.id(), member.flavor());
         String name = (flavor == Flavor.QUORATE ? GREEN : "") + "%-16s".formatted(flavor.title()) + PLAIN;
         Optional<Mode> mode = member.mode();
-        String state =
-                mode.map(is -> is.name().toLowerCase(java.util.Locale.ROOT)).orElse(YELLOW + "is away" + PLAIN);
+        String state = mode.map(is -> is.name().toLowerCase(Locale.ROOT)).orElse(YELLOW + "is away" + PLAIN);
         return "  server %d   %s%s".formatted(member.id(), name, state);
-    }
-
-    /// The longest stalls, with one row per application.
-    List<String> table() {
-        if (stalls.isEmpty()) {
-            return List.of();
-        }
-        var lines = new ArrayList<String>();
-        lines.add("  %-24s".formatted("longest wait, in ms")
-                + stalls.keySet().stream().map("%18s"::formatted).collect(Collectors.joining()));
-        for (String client : stalls.values().iterator().next().keySet()) {
-            lines.add("  %-24s".formatted(client)
-                    + stalls.values().stream()
-                            .map(phase -> "%18d"
-                                    .formatted(phase.getOrDefault(client, Duration.ZERO)
-                                            .toMillis()))
-                            .collect(Collectors.joining()));
-        }
-        return lines;
     }
 }

@@ -5,20 +5,22 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Mode;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.quorate.acceptance.load.Load;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
+import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,29 +28,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three ZooKeeper servers are replaced by Quorate and back, one by one on the same files, under the load of
-/// several client libraries. A plain rolling restart comes first, for comparison. `target/rolling-migration.txt`
-/// lists the clients' longest waits; for realistic figures, run with `-Dacceptance.processes=true`.
+/// several client libraries.
 final class RollingMigrationTest {
-    private static final Path REPORT = Archive.TARGET.resolve("rolling-migration.txt");
+    /// A typical session timeout.
+    private static final int SESSION_MILLIS = 18_000;
+
+    /// Snapshots are taken during the migration, and no container is deleted while the trees are compared.
+    private static final Map<String, String> SETTINGS =
+            Map.of("snapCount", "300", "znode.container.checkIntervalMs", "86400000");
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    /// In which order servers are replaced.
-    private interface Order {
-        List<Member> of(Ensemble ensemble);
+    private Ensemble ensemble;
+    private ProgressDisplay display;
+    private Load load;
+    private Kazoo kazoo;
+
+    @BeforeEach
+    void start() throws Exception {
+        ensemble = testbed.ensemble(3, APACHE, SETTINGS).start();
+        display = new ProgressDisplay(ensemble);
+        kazoo = testbed.closing(Kazoo.start(ensemble, SESSION_MILLIS, testbed.directory()));
+        load = testbed.closing(Load.withLongSessions(ensemble));
+        load.resume();
+        kazoo.ask("progress");
     }
 
+    /// The leader comes last, as operators do it.
     @Test
     void clientsLoseNothingInARollingMigration() throws Exception {
-        // The leader comes last, as operators do it.
-        migrate(
-                ensemble -> {
-                    var order = new ArrayList<>(ensemble.followers());
-                    order.add(ensemble.leader());
-                    return order;
-                },
-                1);
+        migrate(1, members -> Collections.swap(members, members.indexOf(ensemble.leader()), 2));
     }
 
     @ParameterizedTest
@@ -56,62 +66,54 @@ final class RollingMigrationTest {
     @Tag("long")
     void clientsLoseNothingInRepeatedMigrationsInAnyOrder(long seed) throws Exception {
         var random = new Random(seed);
-        migrate(
-                ensemble -> {
-                    var order = new ArrayList<>(ensemble.members());
-                    Collections.shuffle(order, random);
-                    return order;
-                },
-                3);
+        migrate(3, members -> Collections.shuffle(members, random));
     }
 
-    private void migrate(Order order, int times) throws Exception {
-        // A small snapCount, so that snapshots are taken during the migration.
-        Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "700"))
-                .start();
-        var board = new ProgressDisplay(ensemble);
-        var traffic = testbed.closing(new Traffic(ensemble, testbed.directory()));
-        traffic.awaitProgress();
-        var _ = traffic.takeLongestStalls();
-        for (int i = 0; i < times; i++) {
-            replaceAll(order.of(ensemble), APACHE, new Phase(ensemble, traffic, board, "Apache restarted"));
-            replaceAll(order.of(ensemble), QUORATE, new Phase(ensemble, traffic, board, "to Quorate"));
-            replaceAll(order.of(ensemble), APACHE, new Phase(ensemble, traffic, board, "back to Apache"));
+    private void migrate(int times, Consumer<List<Member>> reorder) throws Exception {
+        List<Long> sessions = load.sessionIds();
+        StockClient idle = testbed.closing(StockClient.connect(ensemble.connectString(), SESSION_MILLIS));
+        idle.create("/idle", CreateMode.EPHEMERAL);
+        if (ProgressDisplay.IS_SHOWN) {
+            // A plain rolling restart, to compare the waits with.
+            replaceAll("Apache restarted", APACHE, reorder);
         }
-        traffic.pause();
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        traffic.verify(image);
-        board.show(traffic.done() + " times a client succeeded: nothing is lost, no session, no lock, no news");
-        Files.write(REPORT, board.table());
-        traffic.close();
+        for (int i = 0; i < times; i++) {
+            replaceAll("to Quorate", QUORATE, reorder);
+            replaceAll("back to Apache", APACHE, reorder);
+        }
+
+        kazoo.ask("pause");
+        load.pause();
+        load.awaitSettled();
+        load.verify(Agreement.assertSameTrees(ensemble));
+        assertThat(load.sessionIds()).isEqualTo(sessions);
+        Worker.retry(idle, () -> idle.assertOwns("/idle"));
+        display.show("No write, session, lock or watch event is lost");
+        // Otherwise the sessions could expire while the servers are compared.
+        kazoo.ask("end");
+        load.close();
+        idle.close();
         Agreement.stopAndAssertSameData(ensemble);
     }
 
-    /// One pass over all servers.
-    private record Phase(Ensemble ensemble, Traffic traffic, ProgressDisplay board, String phase) {
-        void show(String now) {
-            board.show(phase + ": " + now);
-        }
-    }
-
-    private static void replaceAll(List<Member> order, Flavor flavor, Phase going) {
+    private void replaceAll(String phase, Flavor flavor, Consumer<List<Member>> reorder) {
+        var order = new ArrayList<>(ensemble.members());
+        reorder.accept(order);
         for (Member member : order) {
-            replace(member, flavor, going);
+            String step = phase + ": server " + member.id();
+            display.show(step + " stops");
+            member.stop();
+            display.replaced(member, flavor);
+            display.show(step + " starts");
+            member.start(flavor);
+            member.awaitServing();
+            ensemble.awaitServing();
+            display.show(step + " is back");
+            load.awaitProgress();
+            kazoo.ask("progress");
         }
-        going.board.ended(going.phase, going.traffic.takeLongestStalls());
-        assertThat(going.ensemble.members())
-                .allSatisfy(member -> assertThat(member.mode())
-                        .hasValueSatisfying(mode -> assertThat(mode).isIn(Mode.LEADER, Mode.FOLLOWER)));
-    }
-
-    private static void replace(Member member, Flavor flavor, Phase going) {
-        going.show("server " + member.id() + " stops");
-        member.stop();
-        going.board.replaced(member, flavor);
-        going.show("server " + member.id() + " starts");
-        member.start(flavor);
-        going.ensemble.awaitServing();
-        going.show("server " + member.id() + " is back");
-        going.traffic.awaitProgress();
+        Map<String, Duration> stalls = load.takeLongestStalls();
+        stalls.put("kazoo", kazoo.takeLongestStall());
+        display.ended(phase, stalls);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.load.Parallel;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.assertj.core.api.ThrowingConsumer;
 
 /// Client features of a healthy ensemble, through each of its servers.
 final class ClientFeatures {
@@ -51,10 +53,6 @@ final class ClientFeatures {
 
     private ClientFeatures() {}
 
-    private interface Exchange {
-        void between(ClientPair pair) throws Exception;
-    }
-
     /// Two clients, on the same or different servers, and the parent znode for their test.
     private record ClientPair(ZooKeeper writer, ZooKeeper reader, String root) {}
 
@@ -63,18 +61,26 @@ final class ClientFeatures {
         eachPair(ensemble, ClientFeatures::write);
     }
 
-    private static void eachPair(Ensemble ensemble, Exchange exchange) throws Exception {
+    private static void eachPair(Ensemble ensemble, ThrowingConsumer<ClientPair> exchange) throws Exception {
         List<StockClient> writers = each(ensemble);
         List<StockClient> readers = each(ensemble);
         for (StockClient writer : writers) {
             for (StockClient reader : readers) {
                 String root = create(writer.zk(), "/pair-", CreateMode.PERSISTENT_SEQUENTIAL);
                 reader.zk().sync(root);
-                exchange.between(new ClientPair(writer.zk(), reader.zk(), root));
+                exchange.accept(new ClientPair(writer.zk(), reader.zk(), root));
             }
         }
-        writers.forEach(StockClient::close);
-        readers.forEach(StockClient::close);
+        Parallel.forEach(writers, StockClient::close);
+        Parallel.forEach(readers, StockClient::close);
+    }
+
+    private static void atEachServer(Ensemble ensemble, ThrowingConsumer<StockClient> check) throws Exception {
+        Parallel.forEach(ensemble.members(), member -> {
+            try (StockClient client = StockClient.connect(member)) {
+                check.accept(client);
+            }
+        });
     }
 
     private static List<StockClient> each(Ensemble ensemble) {
@@ -109,16 +115,12 @@ final class ClientFeatures {
         String path = pair.root + "/w";
         assertThat(pair.reader.exists(path, events)).isNull();
         create(pair.writer, path, CreateMode.PERSISTENT);
-        Eventually.holds("the watch fires", () -> events.ofZnodes().equals(List.of("NodeCreated " + path)));
+        awaitEvents(events, "NodeCreated " + path);
         assertThat(pair.reader.getChildren(path, events)).isEmpty();
         assertThat(pair.reader.getData(path, events, null)).isEmpty();
         Stat _ = pair.writer.setData(path, new byte[1], 0);
         create(pair.writer, path + "/c", CreateMode.PERSISTENT);
-        Eventually.holds(
-                "each watch fires once",
-                () -> events.ofZnodes()
-                        .equals(List.of(
-                                "NodeCreated " + path, "NodeDataChanged " + path, "NodeChildrenChanged " + path)));
+        awaitEvents(events, "NodeCreated " + path, "NodeDataChanged " + path, "NodeChildrenChanged " + path);
     }
 
     private static void watchPersistently(ClientPair pair) throws Exception {
@@ -128,10 +130,12 @@ final class ClientFeatures {
         create(pair.writer, path, CreateMode.PERSISTENT);
         Stat _ = pair.writer.setData(path, new byte[1], 0);
         pair.writer.delete(path, 1);
-        Eventually.holds(
-                "all events arrive",
-                () -> events.ofZnodes()
-                        .equals(List.of("NodeCreated " + path, "NodeDataChanged " + path, "NodeDeleted " + path)));
+        awaitEvents(events, "NodeCreated " + path, "NodeDataChanged " + path, "NodeDeleted " + path);
+    }
+
+    private static void awaitEvents(StockClient.Events events, String... expected) {
+        Eventually.passes(
+                "the events arrive", () -> assertThat(events.ofZnodes()).containsExactly(expected));
     }
 
     /// Moves a session to each server in turn, and back to the first.
@@ -156,13 +160,11 @@ final class ClientFeatures {
     }
 
     private static void endSessions(Ensemble ensemble) throws Exception {
-        for (Member member : ensemble.members()) {
-            String path;
-            try (StockClient client = StockClient.connect(member)) {
-                path = client.create("/ends-", CreateMode.EPHEMERAL_SEQUENTIAL);
-            }
+        atEachServer(ensemble, client -> {
+            String path = client.create("/ends-", CreateMode.EPHEMERAL_SEQUENTIAL);
+            client.close();
             awaitEnd(ensemble, path);
-        }
+        });
     }
 
     private static void expire(Ensemble ensemble) throws Exception {
@@ -177,56 +179,49 @@ final class ClientFeatures {
     }
 
     private static void awaitEnd(Ensemble ensemble, String path) throws Exception {
-        for (Member member : ensemble.members()) {
-            try (StockClient client = StockClient.connect(member)) {
-                Eventually.holds(path + " is gone", () -> client.zk().exists(path, false) == null);
-            }
-        }
+        atEachServer(ensemble, client -> awaitEnd(client, path));
+    }
+
+    private static void awaitEnd(StockClient client, String path) {
+        Eventually.holds(path + " is gone", () -> client.zk().exists(path, false) == null);
     }
 
     private static void enforceAcls(Ensemble ensemble) throws Exception {
-        for (StockClient owner : each(ensemble)) {
+        atEachServer(ensemble, owner -> {
             owner.zk().addAuthInfo("digest", "lena:secret".getBytes(UTF_8));
             var acl = new ArrayList<>(Ids.READ_ACL_UNSAFE);
             acl.addAll(Ids.CREATOR_ALL_ACL);
             String path = owner.zk().create("/guarded-", new byte[0], acl, CreateMode.PERSISTENT_SEQUENTIAL);
-            for (StockClient other : each(ensemble)) {
+            atEachServer(ensemble, other -> {
                 other.zk().sync(path);
                 assertThat(other.zk().getData(path, false, null)).isEmpty();
                 assertThatThrownBy(() -> other.zk().setData(path, new byte[0], -1))
                         .isInstanceOf(KeeperException.NoAuthException.class);
                 other.zk().addAuthInfo("digest", "lena:secret".getBytes(UTF_8));
                 Stat _ = other.zk().setData(path, new byte[0], -1);
-                other.close();
-            }
-            owner.close();
-        }
+            });
+        });
     }
 
     private static void deleteContainers(Ensemble ensemble) throws Exception {
-        for (Member member : ensemble.members()) {
-            try (StockClient client = StockClient.connect(member)) {
-                String path = client.create("/container-" + member.id(), CreateMode.CONTAINER);
-                client.create(path + "/child");
-                client.zk().delete(path + "/child", 0);
-                Eventually.holds("the container is deleted", () -> client.zk().exists(path, false) == null);
-            }
-        }
+        atEachServer(ensemble, client -> {
+            String path = client.create("/container-" + client.zk().getSessionId(), CreateMode.CONTAINER);
+            client.zk().delete(client.create(path + "/child"), 0);
+            awaitEnd(client, path);
+        });
     }
 
     private static void expireTtls(Ensemble ensemble) throws Exception {
-        for (Member member : ensemble.members()) {
-            try (StockClient client = StockClient.connect(member)) {
-                createWithTtl(client.zk(), "/lasts-" + member.id(), 1_000_000);
-                String brief = "/brief-" + member.id();
-                createWithTtl(client.zk(), brief, 300);
-                Eventually.holds("the znode expires", () -> client.zk().exists(brief, false) == null);
-                assertThat(client.zk().exists("/lasts-" + member.id(), false)).isNotNull();
-            }
-        }
+        atEachServer(ensemble, client -> {
+            long id = client.zk().getSessionId();
+            createWithTtl(client.zk(), "/lasts-" + id, 1_000_000);
+            createWithTtl(client.zk(), "/brief-" + id, 300);
+            awaitEnd(client, "/brief-" + id);
+            assertThat(client.zk().exists("/lasts-" + id, false)).isNotNull();
+        });
     }
 
-    private static void createWithTtl(ZooKeeper zk, String path, long ttl) throws Exception {
+    static void createWithTtl(ZooKeeper zk, String path, long ttl) throws Exception {
         var stat = new Stat();
         String _ = zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, stat, ttl);
         assertThat(stat.getEphemeralOwner()).isZero();
@@ -234,11 +229,7 @@ final class ClientFeatures {
 
     private static void keepQuotas(Ensemble ensemble) throws Exception {
         try (StockClient leader = StockClient.connect(ensemble.leader())) {
-            for (Member member : ensemble.members()) {
-                try (StockClient client = StockClient.connect(member)) {
-                    keepQuota(client.zk(), leader.zk(), "q" + member.id());
-                }
-            }
+            atEachServer(ensemble, client -> keepQuota(client.zk(), leader.zk()));
         }
     }
 
@@ -248,9 +239,9 @@ final class ClientFeatures {
 
     /// @param leader a client of the leader: ZooKeeper's leader checks its own count, which may lag behind a
     /// follower's reply
-    private static void keepQuota(ZooKeeper zk, ZooKeeper leader, String name) throws Exception {
-        String top = "/" + name;
-        String quota = "/zookeeper/quota/" + name;
+    private static void keepQuota(ZooKeeper zk, ZooKeeper leader) throws Exception {
+        String top = "/limited-" + zk.getSessionId();
+        String quota = "/zookeeper/quota" + top;
         put(zk, top, "1");
         put(zk, quota, "");
         put(zk, quota + "/zookeeper_limits", "count=-1,bytes=-1=;byteHardLimit=10;countHardLimit=3");

@@ -79,9 +79,7 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
 
     /// @param alone one ZooKeeper server that has not been started
     void from(Ensemble alone) throws Exception {
-        Member server = alone.member(1);
-        server.start(other);
-        alone.awaitServing();
+        Member server = alone.start().member(1);
         try (var session = new RawSession(server, SESSION_MILLIS)) {
             session.createEphemeral(LASTING);
             fill(server);
@@ -92,7 +90,11 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
 
     /// To be called after {@link #from}.
     void back(Ensemble alone) throws Exception {
-        fillMore(alone.member(1));
+        alone.member(1).start(QUORATE);
+        alone.awaitServing();
+        try (StockClient client = StockClient.connect(alone)) {
+            multis(client.zk(), "/more-");
+        }
         handOver(alone, other);
     }
 
@@ -115,8 +117,6 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
         TreeImage more = TreeImage.through(server);
         server.kill();
         Agreement.assertFilesMatch(alone.members(), more);
-        server.start(next);
-        alone.awaitServing();
     }
 
     private void damage(DataFiles files) throws IOException {
@@ -174,12 +174,6 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
             client.create("/\u00e4\u4e2d");
             String _ = zk.create("/null", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             multis(zk, "/multi-");
-        }
-    }
-
-    private static void fillMore(Member server) throws Exception {
-        try (StockClient client = StockClient.connect(server)) {
-            multis(client.zk(), "/more-");
         }
     }
 

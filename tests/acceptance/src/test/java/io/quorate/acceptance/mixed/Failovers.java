@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.ApacheReader;
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -17,14 +18,18 @@ import org.apache.zookeeper.CreateMode;
 
 /// Failovers and restarts, after which all servers must have the same data.
 final class Failovers {
-    private static final Feature DIGESTS =
-            new Feature("digests are equal at every zxid", Digests::agreeThroughFailovers);
+    private static final Feature DIGESTS = new Feature("digests are equal at every zxid", Failovers::compareDigests);
+
+    private static final Feature SAME_DATA = new Feature("all servers have the same data", Failovers::agree);
 
     static final List<Feature> FEATURES = List.of(
             new Feature("the leader fails, another server leads", Failovers::killLeaders),
             new Feature("each server is restarted", Failovers::restartEach),
             DIGESTS,
-            new Feature("all servers have the same data", Failovers::agree));
+            SAME_DATA);
+
+    /// For each check. `RollingMigrationTest` has the sessions that outlive servers of both flavors.
+    static final List<Feature> ESSENTIAL = List.of(DIGESTS, SAME_DATA);
 
     private static final String MISMATCHES = "zk_digest_mismatches_count\t";
 
@@ -42,10 +47,7 @@ final class Failovers {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
             String kept = client.create("/outlives-leaders", CreateMode.EPHEMERAL);
             for (int i = 0; i < 2; i++) {
-                Member leader = ensemble.leader();
-                leader.kill();
-                goesOn(client, kept);
-                leader.start();
+                Disruption.KILL.hit(ensemble.leader(), ensemble, () -> goesOn(client, kept));
                 ensemble.awaitServing();
             }
         }
@@ -55,12 +57,20 @@ final class Failovers {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
             String kept = client.create("/outlives-servers", CreateMode.EPHEMERAL);
             for (Member member : ensemble.members()) {
-                member.stop();
-                goesOn(client, kept);
-                member.start();
+                Disruption.STOP.hit(member, ensemble, () -> goesOn(client, kept));
                 ensemble.awaitServing();
             }
         }
+    }
+
+    /// Leaders are killed and return as followers.
+    private static void compareDigests(Ensemble ensemble) throws Exception {
+        for (int i = 0; i < 2; i++) {
+            AllKindsOfTxns.writeAndCompare(ensemble);
+            ensemble.leader().kill();
+            ensemble.start();
+        }
+        AllKindsOfTxns.writeAndCompare(ensemble);
     }
 
     private static void goesOn(StockClient client, String kept) {

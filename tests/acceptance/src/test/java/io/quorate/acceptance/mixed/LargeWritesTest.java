@@ -16,6 +16,8 @@ import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// `jute.maxbuffer` in `zoo.cfg`, which ZooKeeper ignores, or as a system property, which both read. A server that
 /// cannot read a txn could never rejoin.
@@ -35,7 +37,10 @@ final class LargeWritesTest {
         }
     }
 
-    private static void assertRefusesLarge(Ensemble ensemble) throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"QUORATE", "APACHE"})
+    void aWriteTooLargeForAZooKeeperIsRejected(Flavor leader) throws Exception {
+        Ensemble ensemble = byFile(leader.other(), leader, QUORATE).startLedBy(2);
         for (Member member : ensemble.members()) {
             if (member.flavor() == QUORATE) {
                 assertThatThrownBy(() -> write(member, "/large", LARGE))
@@ -45,16 +50,6 @@ final class LargeWritesTest {
         write(ensemble.member(1), "/small", 1);
         Agreement.awaitOnAllServers(ensemble, "/small");
         assertThat(ensemble.leader().id()).isEqualTo(2);
-    }
-
-    @Test
-    void aWriteTooLargeForAZooKeeperFollowerIsRejected() throws Exception {
-        assertRefusesLarge(byFile(APACHE, QUORATE, QUORATE).startLedBy(2));
-    }
-
-    @Test
-    void aWriteTooLargeForAZooKeeperLeaderIsRejected() throws Exception {
-        assertRefusesLarge(byFile(QUORATE, APACHE, QUORATE).startLedBy(2));
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.Ports;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,13 +76,10 @@ enum Membership {
     }
 
     private static Map<String, String> reconfigurable() throws Exception {
-        return Map.of(
-                "extendedTypesEnabled", "true",
-                "znode.container.checkIntervalMs", "500",
-                "admin.enableServer", "true",
-                "reconfigEnabled", "true",
-                "standaloneEnabled", "false",
-                "DigestAuthenticationProvider.superDigest", DigestAuthenticationProvider.generateDigest(OPERATOR));
+        var settings = new HashMap<>(ClientFeatures.SETTINGS);
+        settings.putAll(Map.of("reconfigEnabled", "true", "standaloneEnabled", "false"));
+        settings.put("DigestAuthenticationProvider.superDigest", DigestAuthenticationProvider.generateDigest(OPERATOR));
+        return settings;
     }
 
     void check(Ensemble ensemble) throws Exception {
@@ -117,9 +115,7 @@ enum Membership {
             ensemble.member(1).stop();
             ensemble.member(1).start();
             ensemble.awaitServing();
-            try (StockClient writer = StockClient.connect(ensemble.member(2))) {
-                writer.create("/without-the-observer");
-            }
+            StockClient.createThrough(ensemble.member(2), "/without-the-observer");
             observer.start();
             ensemble.awaitServing();
         }
@@ -175,7 +171,7 @@ enum Membership {
             leaveAndJoin(ensemble, client.admin());
         }
         if (ensemble.members().stream().map(Member::flavor).allMatch(Flavor::reportsDigests)) {
-            Digests.agreeAfterLoad(ensemble);
+            AllKindsOfTxns.writeAndCompare(ensemble);
         }
     }
 

@@ -11,7 +11,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.acceptance.soak.load.Load;
+import io.quorate.acceptance.load.Load;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Failures;
 import io.quorate.harness.Mode;

@@ -10,6 +10,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Digests;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.ProcessReaper;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.jspecify.annotations.Nullable;
@@ -154,13 +156,8 @@ final class Servers {
 
     /// Removes spare servers in one reconfiguration, and stops them.
     void leave(List<Member> spares) {
-        reconfigure(
-                null,
-                String.join(
-                        ",",
-                        spares.stream()
-                                .map(spare -> Integer.toString(spare.id()))
-                                .toList()));
+        String ids = spares.stream().map(spare -> String.valueOf(spare.id())).collect(Collectors.joining(","));
+        reconfigure(null, ids);
         spares.forEach(this::stop);
     }
 
@@ -195,26 +192,9 @@ final class Servers {
         }
     }
 
-    /// Compares the digests that the servers remember, of which they record one every 128 txns. Clients must be
-    /// writing.
+    /// Compares the digests that the servers remember. Clients must be writing.
     void assertSameDigests() {
-        List<Map<Long, Long>> all = Eventually.yields("all servers have a digest for one zxid", () -> {
-            var digests = new ArrayList<Map<Long, Long>>();
-            for (Member member : expected) {
-                digests.add(member.digests());
-            }
-            boolean common = digests.getFirst().keySet().stream()
-                    .anyMatch(zxid -> digests.stream().allMatch(other -> other.containsKey(zxid)));
-            return common ? Optional.of(digests) : Optional.empty();
-        });
-        var first = new HashMap<Long, Long>();
-        for (Map<Long, Long> digests : all) {
-            digests.forEach((zxid, digest) -> {
-                if (!first.computeIfAbsent(zxid, _ -> digest).equals(digest)) {
-                    throw new AssertionError("the servers have different digests at the zxid 0x%x".formatted(zxid));
-                }
-            });
-        }
+        Digests.assertEqual(expected, 0);
         for (Member member : expected) {
             long mismatches = Eventually.yields(
                     member + " reports its metrics", () -> Optional.of(member.metric("zk_digest_mismatches_count")));

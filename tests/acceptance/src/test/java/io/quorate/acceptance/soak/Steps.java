@@ -3,30 +3,27 @@ package io.quorate.acceptance.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.failover.LeaderChange;
+import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.EnsembleProxies;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Load;
 import io.quorate.acceptance.soak.Plan.Step;
-import io.quorate.acceptance.soak.load.Load;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Srvr;
 import io.quorate.harness.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Carries out the steps of a plan on one ensemble. Each step begins and ends with three servers that serve, and with
 /// clients that work.
 final class Steps {
-    private static final Duration LINK_DELAY = Duration.ofMillis(40);
-    private static final long LINK_BYTES_PER_SECOND = 500_000;
 
     final Servers servers;
     final Load load;
@@ -44,7 +41,7 @@ final class Steps {
         backups = new Backups(testbed, servers);
         servers.founders().forEach(member -> servers.startFrom(home, member));
         servers.ensemble.awaitServing();
-        load = testbed.closing(new Load(servers.ensemble));
+        load = testbed.closing(Load.throughProxies(servers.ensemble));
         load.resume();
     }
 
@@ -62,7 +59,7 @@ final class Steps {
     void perform(Step step) throws Exception {
         Member target = servers.ensemble.member(step.target());
         if (step.action() != Action.UPGRADE) {
-            LeaderChange.moveTo(servers.ensemble.member(step.leader()));
+            Disruption.handOverTo(servers.ensemble.member(step.leader()));
         }
         Runnable lasting = () -> load.runFor(step.time());
         // The other servers must go on without the target.
@@ -88,41 +85,18 @@ final class Steps {
                 without.run();
                 servers.start(target);
             }
-            case FREEZE -> {
-                target.freeze();
-                without.run();
-                target.thaw();
-            }
             case NO_QUORUM -> {
                 List<Member> others = servers.except(servers.longLived);
                 others.forEach(servers::kill);
                 lasting.run();
                 others.forEach(servers::start);
             }
-            case PARTITION -> {
-                proxies.partition(List.of(target), servers.except(target));
-                without.run();
-            }
-            case CANNOT_SEND -> {
-                servers.except(target).forEach(other -> proxies.stall(target, other));
-                without.run();
-            }
-            case CANNOT_RECEIVE -> {
-                servers.except(target).forEach(other -> proxies.stall(other, target));
-                without.run();
-            }
-            case RESETS -> {
-                servers.except(target).forEach(other -> proxies.resetMidMessage(target, other));
-                servers.founders().forEach(member -> proxies.toClients(member).resetMidMessage());
-                lasting.run();
-            }
-            case SLOW_LINKS -> {
-                for (Member other : servers.except(target)) {
-                    proxies.delay(target, other, LINK_DELAY);
-                    proxies.throttle(target, other, LINK_BYTES_PER_SECOND);
-                }
-                lasting.run();
-            }
+            case FREEZE -> Disruption.FREEZE.hit(target, servers.ensemble, without);
+            case PARTITION -> Disruption.PARTITION.hit(target, servers.ensemble, without);
+            case CANNOT_SEND -> Disruption.CANNOT_SEND.hit(target, servers.ensemble, without);
+            case CANNOT_RECEIVE -> Disruption.CANNOT_RECEIVE.hit(target, servers.ensemble, without);
+            case RESETS -> Disruption.RESETS.hit(target, servers.ensemble, lasting);
+            case SLOW_LINKS -> Disruption.SLOW_LINKS.hit(target, servers.ensemble, lasting);
             case CLIENTS_CUT_OFF -> {
                 // The target carries out requests whose replies never arrive.
                 proxies.toClients(target).stall(TcpProxy.Direction.TO_CLIENT);
@@ -214,7 +188,7 @@ final class Steps {
         lost.forEach(servers::start);
         servers.ensemble.awaitServing();
         servers.assertSameDigests();
-        LeaderChange.moveTo(servers.spares().getLast());
+        Disruption.handOverTo(servers.spares().getLast());
         servers.leave(servers.spares());
     }
 

@@ -10,24 +10,18 @@ import java.util.List;
 /// receiving it, so the recorded order is consistent with real time.
 final class ClientHistory implements Recorder {
     private final List<ClientEvent> entries = new ArrayList<>();
-    private long answers;
     private Zxid newest = Zxid.ZERO;
 
     @Override
     public synchronized void record(ClientEvent entry) {
         entries.add(entry);
         if (entry instanceof ClientEvent.ReplyReceived answered) {
-            answers++;
             newest = Zxid.max(newest, answered.reply().zxid());
         }
     }
 
     synchronized List<ClientEvent> entries() {
         return List.copyOf(entries);
-    }
-
-    synchronized long answers() {
-        return answers;
     }
 
     /// The newest state that any client has seen.

@@ -2,8 +2,9 @@ package io.quorate.acceptance.storm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.Stalls;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Member;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
@@ -14,7 +15,6 @@ import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.curator.retry.RetryOneTime;
-import org.jspecify.annotations.Nullable;
 
 /// A Curator client that increments a shared counter under a lock, and watches it.
 final class CuratorUser implements AutoCloseable {
@@ -22,15 +22,10 @@ final class CuratorUser implements AutoCloseable {
     private static final String COUNTER = ROOT + "/counter";
     private static final int SESSION_MILLIS = 10_000;
 
-    /// Limits the load, so that restarting servers get CPU time.
-    private static final int PAUSE_MILLIS = 10;
-
     private final RecordingProxy tap;
     private final CuratorFramework curator;
     private final CuratorCache cache;
-    private final Thread thread = Thread.ofPlatform().name("curator").unstarted(this::run);
-    private volatile boolean stopped;
-    private volatile @Nullable Throwable failure;
+    private final Worker worker;
 
     // Written by the client's thread, and read after it has ended.
     private long counted;
@@ -46,34 +41,23 @@ final class CuratorUser implements AutoCloseable {
                 .retryPolicy(new RetryNTimes(0, 0))
                 .build();
         cache = CuratorCache.build(curator, ROOT);
-    }
-
-    void start() {
         curator.start();
         cache.start();
-        thread.start();
-    }
-
-    private void run() {
         var counter = new DistributedAtomicLong(curator, COUNTER, new RetryOneTime(50));
         var lock = new InterProcessMutex(curator, ROOT + "/lock");
-        while (!stopped) {
-            try {
-                Thread.sleep(PAUSE_MILLIS);
-                boolean locked = lock.acquire(1, TimeUnit.SECONDS);
-                count(counter);
-                if (locked) {
-                    lock.release();
-                }
-            } catch (InterruptedException e) {
-                return;
-            } catch (Exception e) {
-                // A lock operation failed. The lock becomes available again either way.
-                tap.failIfFailed();
-            } catch (AssertionError e) {
-                failure = e;
-                return;
+        worker = new Worker("curator", new Stalls(), () -> takeTurn(lock, counter));
+    }
+
+    private void takeTurn(InterProcessMutex lock, DistributedAtomicLong counter) {
+        try {
+            boolean locked = lock.acquire(1, TimeUnit.SECONDS);
+            count(counter);
+            if (locked) {
+                lock.release();
             }
+        } catch (Exception e) {
+            // A lock operation failed. The lock becomes available again either way.
+            tap.failIfFailed();
         }
     }
 
@@ -91,15 +75,11 @@ final class CuratorUser implements AutoCloseable {
 
     void throwIfFailed() {
         tap.failIfFailed();
-        Throwable unexpected = failure;
-        if (unexpected != null) {
-            throw new AssertionError("a Curator client failed", unexpected);
-        }
+        worker.throwIfFailed();
     }
 
     void pause() throws InterruptedException {
-        stopped = true;
-        thread.join();
+        worker.pause();
     }
 
     static void verify(List<CuratorUser> users, Member member) throws Exception {
@@ -116,14 +96,8 @@ final class CuratorUser implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        stopped = true;
-        thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    public void close() {
+        worker.close();
         cache.close();
         curator.close();
         tap.close();

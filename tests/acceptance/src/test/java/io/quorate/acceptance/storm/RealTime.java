@@ -1,11 +1,13 @@
 package io.quorate.acceptance.storm;
 
+import io.quorate.acceptance.Stalls;
+import io.quorate.acceptance.Worker;
 import io.quorate.simulation.world.Scheduler;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Runs the simulated clients in real time, all on one thread.
 final class RealTime implements AutoCloseable {
@@ -14,17 +16,11 @@ final class RealTime implements AutoCloseable {
     private final Scheduler timeline = new Scheduler();
     private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
     private final long beganNanos = System.nanoTime();
-    private final Thread thread = Thread.ofPlatform().name("clients").unstarted(this::run);
-    private volatile boolean over;
-    private volatile @Nullable Throwable failure;
+    private final Worker worker = new Worker("simulated clients", new Stalls(), Duration.ZERO, this::runDue);
 
     /// Only to be used from within {@link #post}.
     Scheduler timeline() {
         return timeline;
-    }
-
-    void start() {
-        thread.start();
     }
 
     void post(Runnable what) {
@@ -39,26 +35,15 @@ final class RealTime implements AutoCloseable {
     }
 
     void failIfFailed() {
-        Throwable cause = failure;
-        if (cause != null) {
-            throw new AssertionError("the simulated clients failed", cause);
-        }
+        worker.throwIfFailed();
     }
 
-    private void run() {
-        try {
-            while (!over) {
-                long waitNanos = Math.clamp(timeline.nextNanos() - nowNanos(), 0, LONGEST_WAIT_NANOS);
-                Runnable next = posted.poll(waitNanos, TimeUnit.NANOSECONDS);
-                timeline.runUntil(nowNanos());
-                if (next != null) {
-                    next.run();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException | Error e) {
-            failure = e;
+    private void runDue() throws InterruptedException {
+        long waitNanos = Math.clamp(timeline.nextNanos() - nowNanos(), 0, LONGEST_WAIT_NANOS);
+        Runnable next = posted.poll(waitNanos, TimeUnit.NANOSECONDS);
+        timeline.runUntil(nowNanos());
+        if (next != null) {
+            next.run();
         }
     }
 
@@ -66,13 +51,13 @@ final class RealTime implements AutoCloseable {
         return System.nanoTime() - beganNanos;
     }
 
+    /// Blocks until the clients record nothing more.
+    void stop() throws InterruptedException {
+        worker.pause();
+    }
+
     @Override
     public void close() {
-        over = true;
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        worker.close();
     }
 }

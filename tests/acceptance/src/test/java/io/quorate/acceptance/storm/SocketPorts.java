@@ -1,5 +1,6 @@
 package io.quorate.acceptance.storm;
 
+import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
@@ -7,20 +8,16 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.simulation.world.ClientNetwork;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /// Connects simulated clients with real servers.
 final class SocketPorts implements ClientNetwork, AutoCloseable {
-    private static final int MAX_FRAME_BYTES = 16 << 20;
 
     /// Marks the end of the queue. A real frame is never empty.
     private static final byte[] NO_MORE = {};
@@ -36,7 +33,7 @@ final class SocketPorts implements ClientNetwork, AutoCloseable {
 
     @Override
     public Connection connect(int client, ServerId server, Listener listener) {
-        var connection = new SocketConnection(java.util.Objects.requireNonNull(ports.get(server)), listener);
+        var connection = new SocketConnection(Objects.requireNonNull(ports.get(server)), listener);
         open.add(connection);
         Thread _ = Thread.ofVirtual().start(connection::write);
         return connection;
@@ -51,7 +48,6 @@ final class SocketPorts implements ClientNetwork, AutoCloseable {
     private final class SocketConnection implements Connection {
         private final int port;
         private final Listener listener;
-        private final Socket socket = new Socket();
         private final LinkedBlockingQueue<byte[]> unsent = new LinkedBlockingQueue<>();
         private final ReplyReader replies = new ReplyReader();
 
@@ -86,24 +82,15 @@ final class SocketPorts implements ClientNetwork, AutoCloseable {
 
         private void closeSocket() {
             open.remove(this);
+            unsent.clear();
             unsent.add(NO_MORE);
-            try {
-                socket.close();
-            } catch (IOException e) {
-                // The socket is unusable either way.
-            }
         }
 
         private void write() {
-            try {
-                socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                socket.setTcpNoDelay(true);
-                Thread _ = Thread.ofVirtual().start(this::read);
-                var out = new DataOutputStream(socket.getOutputStream());
+            try (var socket = new FrameConnection(port, 0)) {
+                Thread.ofVirtual().start(() -> read(socket));
                 for (byte[] frame = unsent.take(); frame.length > 0; frame = unsent.take()) {
-                    byte[] whole = new byte[Integer.BYTES + frame.length];
-                    java.nio.ByteBuffer.wrap(whole).putInt(frame.length).put(frame);
-                    out.write(whole);
+                    socket.send(List.of(frame));
                 }
             } catch (IOException e) {
                 time.post(this::lost);
@@ -112,20 +99,20 @@ final class SocketPorts implements ClientNetwork, AutoCloseable {
             }
         }
 
-        private void read() {
+        private void read(FrameConnection socket) {
             try {
-                var in = new DataInputStream(socket.getInputStream());
-                while (true) {
-                    ServerMessage message = replies.read(frame(in));
+                for (byte[] frame = socket.receive(); frame != null; frame = socket.receive()) {
+                    ServerMessage message = replies.read(frame);
                     time.post(() -> {
                         if (!over) {
                             listener.onMessage(message);
                         }
                     });
                 }
-            } catch (IOException e) {
-                time.post(this::lost);
+            } catch (IOException _) {
+                // The same as a connection that the server has closed.
             }
+            time.post(this::lost);
         }
 
         private void lost() {
@@ -135,15 +122,5 @@ final class SocketPorts implements ClientNetwork, AutoCloseable {
                 listener.onConnectionLost();
             }
         }
-    }
-
-    static byte[] frame(DataInputStream in) throws IOException {
-        int length = in.readInt();
-        if (length < 0 || length > MAX_FRAME_BYTES) {
-            throw new AssertionError("a server sent a frame of " + length + " bytes");
-        }
-        byte[] frame = new byte[length];
-        in.readFully(frame);
-        return frame;
     }
 }

@@ -10,14 +10,11 @@ import io.quorate.simulation.client.ClientEnvironment;
 import io.quorate.simulation.client.Clients;
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.world.RandomStreams;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /// All clients of a storm, connected through the proxies: the simulation's clients, which use every operation, and
 /// Curator clients. All requests and replies are recorded.
@@ -38,12 +35,10 @@ final class StormClients implements AutoCloseable {
 
     StormClients(Ensemble ensemble, int count, RandomStreams chance) throws Exception {
         EnsembleProxies proxies = ensemble.proxies();
-        Map<ServerId, Integer> proxyPorts = ensemble.members().stream()
-                .collect(Collectors.toMap(
-                        member -> new ServerId(member.id()),
-                        member -> proxies.toClients(member).port(),
-                        (a, _) -> a,
-                        TreeMap::new));
+        var proxyPorts = new TreeMap<ServerId, Integer>();
+        for (Member member : ensemble.members()) {
+            proxyPorts.put(new ServerId(member.id()), proxies.toClients(member).port());
+        }
         ports = new SocketPorts(proxyPorts, time);
         clients = new Clients(
                 count,
@@ -54,15 +49,10 @@ final class StormClients implements AutoCloseable {
         for (int i = 1; i <= 2; i++) {
             curatorUsers.add(new CuratorUser(new RecordingProxy(count + i, proxyPorts, notes)));
         }
-    }
-
-    void start() {
         time.post(() -> {
             clients.start();
             operate();
         });
-        time.start();
-        curatorUsers.forEach(CuratorUser::start);
     }
 
     private void operate() {
@@ -92,6 +82,7 @@ final class StormClients implements AutoCloseable {
             throwIfFailed();
             return time.ask(clients::areIdle);
         });
+        time.stop();
     }
 
     /// Compares the Curator clients' counts with the stored counter.
@@ -113,11 +104,9 @@ final class StormClients implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         stopped = true;
-        for (CuratorUser user : curatorUsers) {
-            user.close();
-        }
+        curatorUsers.forEach(CuratorUser::close);
         time.close();
         ports.close();
     }

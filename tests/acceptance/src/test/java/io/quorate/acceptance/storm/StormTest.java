@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Servers are killed, frozen and partitioned while clients run every kind of operation. Afterwards, one txn
 /// history must explain all replies and the data of every server.
@@ -59,16 +61,11 @@ final class StormTest {
                         Fault.ALL_ARE_KILLED));
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"3, 2, 60", "5, 3, 40"})
     @Tag("long")
-    void oneHistoryExplainsWhatClientsOfThreeServersAreToldInALongStorm() throws Exception {
-        storm(3, 2, randomFaults(2, 60));
-    }
-
-    @Test
-    @Tag("long")
-    void oneHistoryExplainsWhatClientsOfFiveServersAreToldInALongStorm() throws Exception {
-        storm(5, 3, randomFaults(3, 40));
+    void oneHistoryExplainsALongStorm(int servers, int seed, int faults) throws Exception {
+        storm(servers, seed, randomFaults(seed, faults));
     }
 
     /// Rounds of all faults, each round in a random order.
@@ -77,7 +74,7 @@ final class StormTest {
         var faults = new ArrayList<Fault>();
         while (faults.size() < count) {
             var round = new ArrayList<>(List.of(Fault.values()));
-            Collections.shuffle(round, java.util.Random.from(random));
+            Collections.shuffle(round, random);
             faults.addAll(round);
         }
         return faults.subList(0, count);
@@ -88,10 +85,9 @@ final class StormTest {
                 testbed.proxiedEnsemble(servers, SETTINGS).asProcesses().start();
         var txns = new CommittedTxns();
         StormClients clients = testbed.closing(new StormClients(ensemble, CLIENTS, new RandomStreams(seed)));
-        clients.start();
         clients.awaitProgress();
         for (Fault fault : faults) {
-            fault.inject(ensemble, clients);
+            fault.inject(ensemble, clients::awaitProgress);
             ensemble.proxies().heal();
             ensemble.awaitServing();
             clients.awaitProgress();

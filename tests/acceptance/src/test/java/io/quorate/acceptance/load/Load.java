@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import io.quorate.acceptance.Stalls;
 import io.quorate.acceptance.TreeImage;
@@ -10,13 +10,17 @@ import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/// All clients of one ensemble. They begin paused, and reach the servers through proxies.
+/// All clients of one ensemble. They begin paused.
 public final class Load implements AutoCloseable {
     /// It belongs to the {@link #durablePart}.
     public static final String A_DURABLE_ZNODE = Hold.STORE;
@@ -38,23 +42,34 @@ public final class Load implements AutoCloseable {
     private final CuratorContender curator;
     private final Locks locks;
     private final Services services;
-    private final List<Activity> activities;
+    private final List<Activity> activities = new ArrayList<>();
+    private final Map<String, Stalls> stalls = new LinkedHashMap<>();
 
     /// The latencies since the previous reading, in microseconds.
     ///
     /// @param writes of a batch of the ledgers, until its result is known
     public record Latencies(Histogram writes, Histogram reads) {}
 
-    /// Clients with long sessions also try the members that are not running.
-    public Load(Ensemble ensemble) throws Exception {
+    /// Clients whose sessions all outlast a restart of servers.
+    public static Load withLongSessions(Ensemble ensemble) throws Exception {
+        return new Load(ensemble, ensemble.connectString(), Session.TIMEOUT);
+    }
+
+    /// Also has sessions that expire. Clients with long sessions try the members that are not running, too.
+    public static Load throughProxies(Ensemble ensemble) throws Exception {
+        var load = new Load(ensemble, proxiesOf(ensemble, ensemble.members()), FRAGILE_TIMEOUT);
+        load.activities.add(new Visitors(proxiesOf(ensemble, ensemble.running())));
+        return load;
+    }
+
+    private Load(Ensemble ensemble, String servers, Duration fragileTimeout) throws Exception {
         this.ensemble = ensemble;
-        servers = addresses(
-                ensemble.members().stream().map(ensemble.proxies()::toClients).toList());
+        this.servers = servers;
         List<Member> running = ensemble.running();
         fragileProxies =
                 running.stream().map(member -> TcpProxy.to(member.clientPort())).toList();
         steady = connect(servers, Session.TIMEOUT);
-        fragile = connect(addresses(fragileProxies), FRAGILE_TIMEOUT);
+        fragile = connect(addresses(fragileProxies), fragileTimeout);
         curator = new CuratorContender(servers);
         Session treeWriter = open("tree");
         treeWriter.create(Hold.STORE, "0");
@@ -62,15 +77,18 @@ public final class Load implements AutoCloseable {
         locks = new Locks(steady, fragile, curator);
         services = new Services(steady, fragile);
         var watched = new Ledger(1, open("ledger-1"), writeMicros);
-        activities = List.of(
+        Collections.addAll(
+                activities,
                 watched,
                 new Ledger(2, open("ledger-2"), writeMicros),
                 new Watches(watched, open("watcher"), readMicros),
                 new Branches(treeWriter),
                 locks,
-                services,
-                new Visitors(addresses(
-                        running.stream().map(ensemble.proxies()::toClients).toList())));
+                services);
+    }
+
+    private static String proxiesOf(Ensemble ensemble, List<Member> members) {
+        return addresses(members.stream().map(ensemble.proxies()::toClients).toList());
     }
 
     private static String addresses(List<TcpProxy> proxies) {
@@ -100,8 +118,9 @@ public final class Load implements AutoCloseable {
     /// Starts the clients, and blocks until each has made progress.
     public void resume() {
         for (Activity activity : activities) {
+            Stalls ofKind = stalls.computeIfAbsent(activity.getClass().getSimpleName(), _ -> new Stalls());
             for (Activity.Task task : activity.tasks()) {
-                workers.add(new Worker(task.name(), new Stalls(), task.pause(), task.work()));
+                workers.add(new Worker(task.name(), ofKind, task.pause(), task.work()));
             }
         }
         awaitProgress(workers.stream().map(_ -> 0).toList());
@@ -174,6 +193,20 @@ public final class Load implements AutoCloseable {
         locks.loseLease(() -> fragileProxies.forEach(TcpProxy::stall));
         services.awaitLossOfFragileClient();
         fragileProxies.forEach(TcpProxy::heal);
+    }
+
+    /// The longest time without progress since the previous call, for each kind of activity.
+    public Map<String, Duration> takeLongestStalls() {
+        var longest = new LinkedHashMap<String, Duration>();
+        stalls.forEach((kind, ofKind) -> longest.put("Java: " + kind.toLowerCase(Locale.ROOT), ofKind.takeLongest()));
+        return longest;
+    }
+
+    /// Of all clients that stay.
+    public List<Long> sessionIds() throws Exception {
+        var ids = new ArrayList<>(List.of(steady.sessionId(), fragile.sessionId(), curator.sessionId()));
+        sessions.forEach(session -> ids.add(session.zk().getSessionId()));
+        return ids;
     }
 
     public Latencies takeLatencies() {

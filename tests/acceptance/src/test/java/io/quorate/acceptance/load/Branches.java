@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

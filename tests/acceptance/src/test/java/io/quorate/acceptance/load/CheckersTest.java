@@ -1,46 +1,20 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-/// Each check of the soak's clients accepts what is allowed, and fails for a broken promise.
+/// Each check of the clients accepts what is allowed, and fails for a broken promise.
 final class CheckersTest {
     private final WriteHistory writes = new WriteHistory();
     private final EventOrder events = new EventOrder();
     private final LockHistory lock = new LockHistory();
-    private long store;
+    private byte[] store = Hold.encode(0);
 
     /// A holder whose writes always succeed, as with a broken lock.
-    private final class Holder implements Hold {
-        private final long token;
-        private final boolean valid;
-
-        Holder(long token, boolean valid) {
-            this.token = token;
-            this.valid = valid;
-        }
-
-        @Override
-        public long token() {
-            return token;
-        }
-
-        @Override
-        public boolean isValid() {
-            return valid;
-        }
-
-        @Override
-        public long readStore() {
-            return store;
-        }
-
-        @Override
-        public void writeStore() {
-            store = token;
-        }
+    private Hold holder(long token, boolean valid) {
+        return new Hold(token, () -> valid, () -> store, value -> store = value);
     }
 
     @Test
@@ -79,25 +53,24 @@ final class CheckersTest {
 
     @Test
     void fencingTokensRiseAndStoredOnesStay() throws Exception {
-        lock.use(new Holder(1, true), () -> {});
-        lock.use(new Holder(3, true), () -> {});
+        lock.use(holder(1, true), () -> {});
+        lock.use(holder(3, true), () -> {});
 
-        assertThatThrownBy(() -> lock.use(new Holder(2, true), () -> {}))
-                .hasMessage("the fencing token 0x2 follows 0x3");
-        assertThatThrownBy(() -> lock.use(new Holder(4, true), () -> {})).hasMessageContaining("lost");
+        assertThatThrownBy(() -> lock.use(holder(2, true), () -> {})).hasMessage("the fencing token 0x2 follows 0x3");
+        assertThatThrownBy(() -> lock.use(holder(4, true), () -> {})).hasMessageContaining("lost");
     }
 
     @Test
     void twoValidLeasesAreNoticed() throws Exception {
         lock.use(
-                new Holder(1, true),
-                () -> assertThatThrownBy(() -> lock.use(new Holder(2, true), () -> {}))
+                holder(1, true),
+                () -> assertThatThrownBy(() -> lock.use(holder(2, true), () -> {}))
                         .hasMessageContaining("valid at once"));
     }
 
     @Test
     void aWriteOfAnotherHolderIsNoticed() {
-        assertThatThrownBy(() -> lock.use(new Holder(1, false), () -> store = 2))
+        assertThatThrownBy(() -> lock.use(holder(1, false), () -> store = Hold.encode(2)))
                 .hasMessage("two holders: 0x2 has written while 0x1 had the lock");
     }
 }

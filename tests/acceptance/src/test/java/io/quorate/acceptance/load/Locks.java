@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +55,7 @@ final class Locks implements Activity {
     /// Returns whether it has had the lock for a whole turn.
     private boolean tryTurn(Coordinator client, Runnable meanwhile) throws Exception {
         try (Lease lease = client.lock(Hold.LOCK).acquire(Session.TIMEOUT)) {
-            history.use(new Hold.Leased(lease), meanwhile);
+            history.use(Hold.of(lease), meanwhile);
             return true;
         } catch (TimeoutException | LeaseLostException _) {
             return false;

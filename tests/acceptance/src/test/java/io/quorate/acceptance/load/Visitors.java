@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,8 +14,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /// Short sessions that leave credentials, watches and an ephemeral znode in a container for the servers to remove.
-/// Every
-/// third one disappears without closing its session.
+/// Every third one disappears without closing its session.
 final class Visitors implements Activity {
     static final String ROOT = "/visitors";
 

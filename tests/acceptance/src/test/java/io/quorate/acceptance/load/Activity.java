@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.Worker;

@@ -1,8 +1,9 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.KeeperException;
@@ -20,27 +21,6 @@ final class CuratorContender implements AutoCloseable {
 
         String znode() {
             return getLockPath();
-        }
-    }
-
-    private record CuratorHold(CuratorFramework client, String znode, long token) implements Hold {
-        /// Curator promises nothing.
-        @Override
-        public boolean isValid() {
-            return false;
-        }
-
-        @Override
-        public long readStore() throws Exception {
-            return Hold.decode(client.getData().forPath(STORE));
-        }
-
-        @Override
-        public void writeStore() throws Exception {
-            var _ = client.transaction()
-                    .forOperations(
-                            client.transactionOp().check().forPath(znode),
-                            client.transactionOp().setData().forPath(STORE, Hold.encode(token)));
         }
     }
 
@@ -67,9 +47,7 @@ final class CuratorContender implements AutoCloseable {
         try {
             var mutex = new Mutex();
             if (mutex.acquire(Session.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                var stat = new Stat();
-                byte[] _ = client.getData().storingStatIn(stat).forPath(mutex.znode());
-                history.use(new CuratorHold(client, mutex.znode(), stat.getCzxid()), meanwhile);
+                history.use(hold(mutex.znode()), meanwhile);
                 mutex.release();
                 return true;
             }
@@ -81,6 +59,20 @@ final class CuratorContender implements AutoCloseable {
         client.close();
         client = connect(servers);
         return false;
+    }
+
+    /// Curator promises no validity.
+    private Hold hold(String znode) throws Exception {
+        var stat = new Stat();
+        client.getData().storingStatIn(stat).forPath(znode);
+        CuratorOp isHeld = client.transactionOp().check().forPath(znode);
+        Hold.Writer guarded = value -> client.transaction()
+                .forOperations(isHeld, client.transactionOp().setData().forPath(Hold.STORE, value));
+        return new Hold(stat.getCzxid(), () -> false, () -> client.getData().forPath(Hold.STORE), guarded);
+    }
+
+    long sessionId() throws Exception {
+        return client.getZookeeperClient().getZooKeeper().getSessionId();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.quorate.acceptance.soak.load;
+package io.quorate.acceptance.load;
 
 /// Checks the writes 1, 2, 3 ... of the only writer of a znode. Other threads may only call {@link #applied}.
 final class WriteHistory {

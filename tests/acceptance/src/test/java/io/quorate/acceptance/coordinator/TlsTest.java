@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.acceptance.secure.Authority;
+import io.quorate.acceptance.secure.TlsFiles;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.client.Coordinator;
@@ -16,48 +15,28 @@ import io.quorate.harness.Ports;
 import io.quorate.harness.TcpProxy;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A lease over TLS, with an ACL for the client's certificate, survives a broken connection.
 final class TlsTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    @Test
-    void withQuorate() throws Exception {
-        holdALease(Flavor.QUORATE);
-    }
-
-    @Test
-    @Tag("long")
-    void withZooKeeper() throws Exception {
-        holdALease(Flavor.APACHE);
-    }
-
-    private void holdALease(Flavor flavor) throws Exception {
-        var authority = new Authority("authority");
-        Path directory = testbed.directory();
+    @ParameterizedTest
+    @MethodSource("io.quorate.acceptance.coordinator.OnBothServers#flavorsOfProfile")
+    void aLeaseSurvives(Flavor flavor) throws Exception {
+        TlsFiles tls = TlsFiles.in(testbed.directory());
         int port = Ports.reserve();
-        Member _ = testbed.standalone(
-                flavor,
-                Map.of(
-                        "secureClientPort", Integer.toString(port),
-                        "serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory",
-                        "ssl.keyStore.location",
-                                Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"))
-                                        .toString(),
-                        "ssl.trustStore.location",
-                                authority
-                                        .publish(directory.resolve("trusted.pem"))
-                                        .toString()));
-        X509Bundle own = authority.issue("CN=app");
+        Map<String, String> server = tls.settings(Map.of("secureClientPort", Integer.toString(port)));
+        server.put("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
+        testbed.standalone(flavor, server);
+        X509Bundle own = tls.authority().issue("CN=app");
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(own.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {own.toTrustManager()}, null);
         TcpProxy proxy = testbed.closing(TcpProxy.to(port));

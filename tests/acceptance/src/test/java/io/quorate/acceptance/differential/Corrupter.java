@@ -1,6 +1,7 @@
 package io.quorate.acceptance.differential;
 
 import io.quorate.protocol.client.Request;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -19,7 +20,7 @@ final class Corrupter {
     }
 
     Frame of(Frame frame) {
-        byte[] body = frame.body();
+        byte[] body = frame.body().clone();
         int begin = begin(frame);
         int places = body.length - begin - Integer.BYTES + 1;
         return switch (random.nextInt(4)) {
@@ -41,7 +42,7 @@ final class Corrupter {
     }
 
     private byte[] withNumber(byte[] body, int at) {
-        java.nio.ByteBuffer.wrap(body).putInt(at, arguments.oneOf(NUMBERS));
+        ByteBuffer.wrap(body).putInt(at, arguments.oneOf(NUMBERS));
         return body;
     }
 }

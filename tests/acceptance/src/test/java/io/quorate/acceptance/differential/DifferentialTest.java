@@ -52,16 +52,11 @@ class DifferentialTest {
 
     /// @param usual the number of scripts with the default settings
     private void compare(ServerProfile profile, long first, int usual) throws Exception {
-        long begin = System.nanoTime();
         int count = profile.scripts(usual);
         try (var pair = new ServerPair(testbed, profile)) {
             for (long seed = first; seed < first + count && failures.size() < MAX_FAILURES; seed++) {
                 compare(ScriptGenerator.script(seed, profile), pair);
             }
-            System.out.println(
-                    profile + ": " + count + " scripts in " + (System.nanoTime() - begin) / 1_000_000_000 + " s on "
-                            + pair.starts() + " pairs of servers; intended differences: " + intended
-                            + "; differences that did not show again: " + unreproduced);
         }
         // A busy machine may keep a server from answering in time.
         assertThat(unreproduced).isLessThanOrEqualTo(1 + count / 200);

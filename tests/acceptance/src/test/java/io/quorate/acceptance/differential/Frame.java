@@ -14,45 +14,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of one request, valid or corrupted.
-final class Frame {
+///
+/// @param distortion how the body was corrupted; null if it is intact
+record Frame(Request request, byte[] body, @Nullable String distortion) {
     /// Placeholder for the relative zxid of setWatches: the highest zxid that the session has seen.
     static final long SEEN = Long.MIN_VALUE + 4711;
 
     private static final int HEADER_BYTES = 8;
     private static final int SET_WATCHES_XID = -8;
 
-    private final Request request;
-    private final int fixedXid;
-    private final byte[] body;
-    private final @Nullable String distortion;
-
-    private Frame(Request request, int fixedXid, byte[] body, @Nullable String distortion) {
-        this.request = request;
-        this.fixedXid = fixedXid;
-        this.body = body;
-        this.distortion = distortion;
-    }
-
     static Frame of(Request request) {
-        int xid = switch (request.op()) {
-            case PING -> ClientCodec.PING_XID;
-            case AUTH -> ClientCodec.AUTH_XID;
-            case SET_WATCHES -> SET_WATCHES_XID;
-            default -> 0;
-        };
         JuteWriter out = new JuteWriter();
         ClientCodec.writeRequest(0, request, out);
         byte[] whole = out.toByteArray();
-        return new Frame(request, xid, Arrays.copyOfRange(whole, HEADER_BYTES, whole.length), null);
+        return new Frame(request, Arrays.copyOfRange(whole, HEADER_BYTES, whole.length), null);
     }
 
     /// The same request with another body.
     Frame corrupted(byte[] otherBody, String how) {
-        return new Frame(request, fixedXid, otherBody, how);
-    }
-
-    Request request() {
-        return request;
+        return new Frame(request, otherBody, how);
     }
 
     OpCode op() {
@@ -75,10 +55,6 @@ final class Frame {
         return distortion != null;
     }
 
-    byte[] body() {
-        return body.clone();
-    }
-
     /// Whether the server may close the connection after the reply. Such a request ends its batch.
     boolean mayClose() {
         return isCorrupted()
@@ -99,18 +75,19 @@ final class Frame {
         };
     }
 
-    int type() {
-        return request instanceof Request.Unknown(int code) ? code : op().code();
-    }
-
     int xid(int next) {
-        return fixedXid == 0 ? next : fixedXid;
+        return switch (op()) {
+            case PING -> ClientCodec.PING_XID;
+            case AUTH -> ClientCodec.AUTH_XID;
+            case SET_WATCHES -> SET_WATCHES_XID;
+            default -> next;
+        };
     }
 
     byte[] bytes(int xid, long seen) {
         JuteWriter out = new JuteWriter();
         out.writeInt(xid);
-        out.writeInt(type());
+        out.writeInt(request instanceof Request.Unknown(int code) ? code : op().code());
         boolean relative =
                 !isCorrupted() && request instanceof Request.SetWatches setWatches && setWatches.relativeZxid() == SEEN;
         if (relative) {

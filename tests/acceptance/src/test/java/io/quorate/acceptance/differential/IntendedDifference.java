@@ -2,6 +2,7 @@ package io.quorate.acceptance.differential;
 
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,12 +61,12 @@ enum IntendedDifference {
             return QUOTA_WITHIN_A_MULTI;
         }
         Frame asked = quorate.asked();
-        if (asked == null || (apache.asked() != null && apache.asked() != asked)) {
+        if (asked == null || (apache.asked() != null && !asked.equals(apache.asked()))) {
             return null;
         }
-        Mismatch where = new Mismatch(asked.decoded(), apache, quorate);
+        Request request = asked.decoded();
         return Stream.of(values())
-                .filter(difference -> difference.explains(where))
+                .filter(difference -> difference.explains(request, apache.error(), quorate.error()))
                 .findFirst()
                 .orElse(null);
     }
@@ -75,23 +76,27 @@ enum IntendedDifference {
         return asked != null && asked.op() == OpCode.MULTI && transcript.text().contains(QUOTA_EXCEEDED);
     }
 
-    private boolean explains(Mismatch where) {
+    private boolean explains(Request request, int apacheError, int quorateError) {
         return switch (this) {
-            case ROOT_COUNTED_AS_CHILD ->
-                where.request().equals(new Request.PathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, ""));
-            case NULL_IN_ACL ->
-                where.apache(-5)
-                        && (where.quorate(-114)
-                                || (where.op() == OpCode.MULTI
-                                        && where.creates().anyMatch(Mismatch::hasNullAcl)));
+            case ROOT_COUNTED_AS_CHILD -> request.equals(new Request.PathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, ""));
+            case NULL_IN_ACL -> apacheError == -5 && (quorateError == -114 || isMultiWithNullAcl(request));
             case OPERATION_OF_SERVERS ->
-                where.quorate(-6)
-                        && where.request() instanceof Request.Unknown(int code)
+                quorateError == -6
+                        && request instanceof Request.Unknown(int code)
                         && (code == OpCode.DELETE_CONTAINER.code() || code == OpCode.CREATE_SESSION.code());
-            case SASL_WITHOUT_LOGIN -> where.op() == OpCode.SASL && where.quorate(-115);
+            case SASL_WITHOUT_LOGIN -> request.op() == OpCode.SASL && quorateError == -115;
             // `between` detects these.
             case CHARACTERS_BEYOND_16_BITS, NO_LIST_OF_WATCHES, QUOTA_WITHIN_A_MULTI -> false;
-            case ERROR_WITH_A_BODY -> where.op() == OpCode.MULTI_READ && where.apache(-5) && where.quorate(-5);
+            case ERROR_WITH_A_BODY -> request.op() == OpCode.MULTI_READ && apacheError == -5 && quorateError == -5;
         };
+    }
+
+    private static boolean isMultiWithNullAcl(Request request) {
+        return request instanceof Request.Multi(OpCode op, var operations)
+                && op == OpCode.MULTI
+                && operations.stream()
+                        .anyMatch(part -> part instanceof Request.Create create
+                                && (create.acl() == null
+                                        || create.acl().stream().anyMatch(Objects::isNull)));
     }
 }

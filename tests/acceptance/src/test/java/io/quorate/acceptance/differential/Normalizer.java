@@ -11,7 +11,8 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a server's messages into comparable text, field by field (null and empty differ). Zxids are relative to
@@ -69,10 +70,10 @@ final class Normalizer {
             case EXISTS, SET_DATA, SET_ACL -> stat(in);
             case GET_DATA, RECONFIG -> buffer(in) + " " + stat(in);
             case GET_ACL -> acls(in) + " " + stat(in);
-            case GET_CHILDREN, GET_EPHEMERALS -> names(in);
-            case GET_CHILDREN2 -> names(in) + " " + stat(in);
+            case GET_CHILDREN, GET_EPHEMERALS -> sorted(in, () -> string(in));
+            case GET_CHILDREN2 -> sorted(in, () -> string(in)) + " " + stat(in);
             case GET_ALL_CHILDREN_NUMBER, ADD_WATCH -> Integer.toString(in.readInt());
-            case WHO_AM_I -> identities(in);
+            case WHO_AM_I -> sorted(in, () -> string(in) + ":" + string(in));
             case SASL -> buffer(in);
             case MULTI, MULTI_READ -> multi(in);
             default -> "";
@@ -134,29 +135,11 @@ final class Normalizer {
         return in.readInt() + ":" + string(in) + ":" + string(in);
     }
 
-    private static String names(JuteReader in) {
+    private static String sorted(JuteReader in, Supplier<String> element) {
         int count = in.readInt();
-        if (count < 0) {
-            return "null";
-        }
-        TreeSet<String> sorted = new TreeSet<>();
-        for (int i = 0; i < count; i++) {
-            sorted.add(string(in));
-        }
-        return count + sorted.toString();
-    }
-
-    private static String identities(JuteReader in) {
-        int count = in.readInt();
-        if (count < 0) {
-            return "null";
-        }
-        List<String> sorted = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            sorted.add(string(in) + ":" + string(in));
-        }
-        Collections.sort(sorted);
-        return sorted.toString();
+        return count < 0
+                ? "null"
+                : Stream.generate(element).limit(count).sorted().toList().toString();
     }
 
     private static String string(JuteReader in) {

@@ -16,11 +16,7 @@ final class ScriptGenerator {
     private static final int SESSIONS = 3;
     private static final int MIN_STEPS = 15;
     private static final int MAX_STEPS = 45;
-    private static final List<List<Byte>> GARBAGE = List.of(
-            List.of((byte) -1, (byte) -1, (byte) -1, (byte) -1),
-            List.of((byte) 127, (byte) -1, (byte) -1, (byte) -1),
-            List.of((byte) 0, (byte) 0, (byte) 0, (byte) 0),
-            List.of((byte) 0, (byte) 0, (byte) 0, (byte) 4, (byte) 0, (byte) 0, (byte) 0, (byte) 1));
+    private static final List<String> GARBAGE = List.of("ffffffff", "7fffffff", "00000000", "0000000400000001");
 
     private final ServerProfile profile;
     private final RandomGenerator random;

@@ -5,7 +5,9 @@ import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,6 +21,9 @@ final class ScriptRun {
     private final ServerUnderTest server;
     private final Normalizer normalizer;
     private final SortedMap<Integer, SessionClient> clients = new TreeMap<>();
+
+    /// Of the current step.
+    private final List<TranscriptLine> transcript = new ArrayList<>();
 
     private ScriptRun(ServerUnderTest server) {
         this.server = server;
@@ -35,96 +40,90 @@ final class ScriptRun {
         List<StepTranscript> transcripts = new ArrayList<>();
         try {
             for (Step step : script.steps()) {
-                List<TranscriptLine> transcript = new ArrayList<>();
                 try {
-                    run.perform(step, transcript);
+                    run.perform(step);
                 } catch (SocketTimeoutException e) {
-                    transcript.add(TranscriptLine.of("silence"));
+                    run.transcript.add(TranscriptLine.of("silence"));
                     run.client(step).disconnect();
                 }
-                transcripts.add(new StepTranscript(step.toString(), transcript));
+                transcripts.add(run.endStep(step.toString()));
             }
-            run.clients.forEach((number, client) -> transcripts.add(run.last(number, client)));
+            for (Map.Entry<Integer, SessionClient> client : run.clients.entrySet()) {
+                client.getValue().readEvents();
+                transcripts.add(run.endStep("the last events of #" + client.getKey()));
+            }
             transcripts.add(new StepTranscript("the tree", server.tree(run.normalizer)));
             for (SessionClient client : run.clients.values()) {
                 end(client);
             }
         } finally {
             for (SessionClient client : run.clients.values()) {
-                client.close();
+                client.disconnect();
             }
         }
         server.reset();
         return transcripts;
     }
 
-    private StepTranscript last(int number, SessionClient client) {
-        List<TranscriptLine> transcript = new ArrayList<>();
-        try {
-            client.readEvents(transcript);
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
-        return new StepTranscript("what #" + number + " hears at last", transcript);
+    private StepTranscript endStep(String step) {
+        var ended = new StepTranscript(step, List.copyOf(transcript));
+        transcript.clear();
+        return ended;
     }
 
     /// Uses a new connection, as the server may be closing the old one. Authenticates first, as `enforce.auth`
     /// also applies to closeSession.
     private static void end(SessionClient client) throws IOException {
-        List<TranscriptLine> ignored = new ArrayList<>();
         if (client.hasSession()) {
-            client.reconnect(Handshake.PLAIN, ignored);
+            client.reconnect(Handshake.PLAIN);
         }
         if (client.isConnected()) {
-            client.ask(List.of(AUTHENTICATE, CLOSE_SESSION), ignored);
+            client.ask(List.of(AUTHENTICATE, CLOSE_SESSION));
         }
     }
 
-    private void perform(Step step, List<TranscriptLine> transcript) throws IOException {
+    private void perform(Step step) throws IOException {
         SessionClient client = client(step);
         switch (step) {
             case Step.Send(int _, List<Frame> frames) -> {
-                client.connect(transcript);
-                client.ask(frames, transcript);
+                client.connect();
+                client.ask(frames);
                 Frame last = frames.getLast();
                 if (last.isLast(transcript.getLast().error())) {
-                    client.expectEnd(transcript);
+                    client.expectEnd();
                 }
                 if (last.mayClose()) {
-                    client.readEvents(transcript);
+                    client.readEvents();
                 }
             }
             case Step.Disconnect _ -> {
-                client.readEvents(transcript);
+                client.readEvents();
                 client.disconnect();
             }
             case Step.Reconnect(int _, Handshake handshake) -> {
-                client.readEvents(transcript);
-                client.reconnect(handshake, transcript);
+                client.readEvents();
+                client.reconnect(handshake);
             }
             case Step.Expire _ -> {
-                client.connect(transcript);
-                client.readEvents(transcript);
-                expire(client, transcript);
+                client.connect();
+                client.readEvents();
+                expire(client);
             }
-            case Step.SendGarbage(int _, List<Byte> bytes) -> {
-                client.connect(transcript);
-                byte[] sent = new byte[bytes.size()];
-                for (int i = 0; i < sent.length; i++) {
-                    sent[i] = bytes.get(i);
-                }
-                client.sendGarbage(sent, transcript);
+            case Step.SendGarbage(int _, String hex) -> {
+                client.connect();
+                client.sendGarbage(HexFormat.of().parseHex(hex));
             }
         }
     }
 
     private SessionClient client(Step step) {
-        return clients.computeIfAbsent(step.session(), number -> new SessionClient(number, server.port(), normalizer));
+        return clients.computeIfAbsent(
+                step.session(), number -> new SessionClient(number, server.port(), normalizer, transcript));
     }
 
-    private void expire(SessionClient client, List<TranscriptLine> transcript) throws IOException {
+    private void expire(SessionClient client) throws IOException {
         long before = server.askLastZxid();
-        client.shortenTimeout(SHORTEST_TIMEOUT_MILLIS, transcript);
+        client.shortenTimeout(SHORTEST_TIMEOUT_MILLIS);
         server.awaitZxidAfter(before);
         transcript.add(TranscriptLine.of("expired at zxid=" + normalizer.zxid(server.lastZxid())));
     }

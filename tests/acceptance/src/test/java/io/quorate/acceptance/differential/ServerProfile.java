@@ -27,10 +27,6 @@ enum ServerProfile {
         Map<String, String> all = new HashMap<>(Map.of(
                 "tickTime",
                 "100",
-                "initLimit",
-                "40",
-                "syncLimit",
-                "20",
                 "minSessionTimeout",
                 "200",
                 "forceSync",

@@ -1,25 +1,23 @@
 package io.quorate.acceptance.differential;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.protocol.RawClient;
 import io.quorate.harness.Eventually;
 import io.quorate.model.Acl;
-import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ClientCodec.ReplyFrame;
-import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /// One of the two servers, with a super user's session that reads the whole tree and resets it.
 final class ServerUnderTest implements AutoCloseable {
@@ -29,22 +27,18 @@ final class ServerUnderTest implements AutoCloseable {
 
     private static final String ONLY_THIS_SESSION = "zk_global_sessions\t1\n";
     private static final byte[] NOTHING = {};
-    private static final int TIMEOUT_MILLIS = 60_000;
     private static final List<String> RESERVED = List.of("/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota");
 
     private final Member member;
-    private final FrameConnection line;
+    private final RawClient session;
     private final List<List<Acl>> originalAcls = new ArrayList<>();
     private final List<byte[]> originalData = new ArrayList<>();
     private long lastZxid;
-    private int xid;
 
     ServerUnderTest(Member member) throws IOException {
         this.member = member;
-        line = new FrameConnection(member.clientPort(), SessionClient.REPLY_TIMEOUT_MILLIS);
-        line.send(new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[16], true, false));
-        byte[] _ = received();
-        List<ReplyFrame> _ = ask(List.of(new Request.Auth(0, "digest", SUPER_CREDENTIALS)));
+        session = new RawClient(member);
+        ask(new Request.Auth(0, "digest", SUPER_CREDENTIALS));
         for (String path : RESERVED) {
             originalAcls.add(acl(path));
             originalData.add(data(path));
@@ -62,7 +56,7 @@ final class ServerUnderTest implements AutoCloseable {
     }
 
     long askLastZxid() throws IOException {
-        List<ReplyFrame> _ = ask(List.of(new Request.Bare(OpCode.PING)));
+        ask(new Request.Bare(OpCode.PING));
         return lastZxid;
     }
 
@@ -74,19 +68,16 @@ final class ServerUnderTest implements AutoCloseable {
     List<TranscriptLine> tree(Normalizer normalizer) throws IOException {
         List<TranscriptLine> lines = new ArrayList<>();
         for (String path : paths()) {
-            List<Request> questions = List.of(
-                    new Request.Watchable(OpCode.GET_DATA, path, false), new Request.PathOnly(OpCode.GET_ACL, path));
-            StringBuilder text = new StringBuilder(path);
-            List<ReplyFrame> answers = ask(questions);
-            for (int i = 0; i < answers.size(); i++) {
-                ReplyFrame answer = answers.get(i);
-                Frame asked = Frame.of(questions.get(i));
-                text.append(' ')
-                        .append(normalizer.reply(asked, answer.zxid().value(), answer.errorCode(), answer.body()));
-            }
-            lines.add(TranscriptLine.of(text.toString()));
+            String data = describe(new Request.Watchable(OpCode.GET_DATA, path, false), normalizer);
+            String acl = describe(new Request.PathOnly(OpCode.GET_ACL, path), normalizer);
+            lines.add(TranscriptLine.of(path + " " + data + " " + acl));
         }
         return lines;
+    }
+
+    private String describe(Request request, Normalizer normalizer) throws IOException {
+        ReplyFrame reply = ask(request);
+        return normalizer.reply(Frame.of(request), reply.zxid().value(), reply.errorCode(), reply.body());
     }
 
     private List<String> paths() throws IOException {
@@ -123,10 +114,8 @@ final class ServerUnderTest implements AutoCloseable {
                 changes.add(new Request.SetData(path, originalData.get(i), -1));
             }
         }
-        for (ReplyFrame answer : ask(changes)) {
-            if (answer.errorCode() != ErrorCode.OK.code()) {
-                throw new AssertionError("cannot tidy " + member + ": " + answer.errorCode() + " of " + changes);
-            }
+        for (Request change : changes) {
+            assertThat(ask(change).errorCode()).as("%s at %s", change, member).isZero();
         }
     }
 
@@ -150,32 +139,13 @@ final class ServerUnderTest implements AutoCloseable {
     }
 
     private Response read(Request request) throws IOException {
-        return ClientCodec.readResponse(
-                request.op(), ask(List.of(request)).getFirst().body());
+        return ClientCodec.readResponse(request.op(), ask(request).body());
     }
 
-    private List<ReplyFrame> ask(List<Request> requests) throws IOException {
-        List<byte[]> frames = new ArrayList<>();
-        for (Request request : requests) {
-            Frame frame = Frame.of(request);
-            frames.add(frame.bytes(frame.xid(++xid), 0));
-        }
-        line.send(frames);
-        List<ReplyFrame> answers = new ArrayList<>();
-        for (Request _ : requests) {
-            ReplyFrame answer = ClientCodec.readReply(received());
-            lastZxid = Math.max(lastZxid, answer.zxid().value());
-            answers.add(answer);
-        }
-        return answers;
-    }
-
-    private byte[] received() throws IOException {
-        byte[] frame = line.receive();
-        if (frame == null) {
-            throw new AssertionError(member + " has closed the connection of the superuser\n" + member.lastLines());
-        }
-        return frame;
+    private ReplyFrame ask(Request request) throws IOException {
+        ReplyFrame reply = Objects.requireNonNull(session.ask(request), () -> "no reply from " + this);
+        lastZxid = Math.max(lastZxid, reply.zxid().value());
+        return reply;
     }
 
     @Override
@@ -185,7 +155,7 @@ final class ServerUnderTest implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        line.close();
+        session.close();
         member.kill();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.acceptance.differential;
 import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
@@ -10,14 +11,16 @@ import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The client for one session number of a script. It reconnects, and opens a new session when the old one has
 /// ended.
-final class SessionClient implements AutoCloseable {
+final class SessionClient {
     static final int REPLY_TIMEOUT_MILLIS = 5_000;
 
     private static final int ENDS_WITHIN_MILLIS = 500;
@@ -27,6 +30,7 @@ final class SessionClient implements AutoCloseable {
     private final int number;
     private final int port;
     private final Normalizer normalizer;
+    private final List<TranscriptLine> transcript;
     private @Nullable FrameConnection line;
     private SessionId session = SessionId.NONE;
     private byte[] password = NO_PASSWORD;
@@ -34,7 +38,8 @@ final class SessionClient implements AutoCloseable {
     private long seen;
     private int xid;
 
-    SessionClient(int number, int port, Normalizer normalizer) {
+    SessionClient(int number, int port, Normalizer normalizer, List<TranscriptLine> transcript) {
+        this.transcript = transcript;
         this.number = number;
         this.port = port;
         this.normalizer = normalizer;
@@ -49,30 +54,30 @@ final class SessionClient implements AutoCloseable {
     }
 
     /// Connects if necessary. Opens a new session if the old one has ended.
-    void connect(List<TranscriptLine> transcript) throws IOException {
+    void connect() throws IOException {
         if (line == null) {
-            reconnect(Handshake.PLAIN, transcript);
+            reconnect(Handshake.PLAIN);
         }
         if (line == null) {
             session = SessionId.NONE;
             password = NO_PASSWORD;
             seen = 0;
-            reconnect(Handshake.PLAIN, transcript);
+            reconnect(Handshake.PLAIN);
         }
         if (line == null) {
             throw new AssertionError("session #" + number + " cannot be opened: " + transcript);
         }
     }
 
-    void reconnect(Handshake handshake, List<TranscriptLine> transcript) throws IOException {
-        reconnect(handshake.request(session, password, seen), transcript);
+    void reconnect(Handshake handshake) throws IOException {
+        reconnect(handshake.request(session, password, seen));
         if (handshake == Handshake.NEGATIVE_TIMEOUT && line != null) {
             // With the shortest timeout it would expire whenever the script takes a little longer.
-            reconnect(Handshake.PLAIN, transcript);
+            reconnect(Handshake.PLAIN);
         }
     }
 
-    private void reconnect(ConnectRequest request, List<TranscriptLine> transcript) throws IOException {
+    private void reconnect(ConnectRequest request) throws IOException {
         disconnect();
         FrameConnection fresh = new FrameConnection(port, REPLY_TIMEOUT_MILLIS);
         fresh.send(request);
@@ -92,7 +97,7 @@ final class SessionClient implements AutoCloseable {
         transcript.add(TranscriptLine.of(
                 "handshake of " + frame.length + " bytes: timeout=" + response.timeoutMillis() + " session="
                         + normalizer.session(response.session().value()) + " password="
-                        + (java.util.Arrays.equals(response.password(), NO_PASSWORD) ? "none" : "some") + " readOnly="
+                        + (Arrays.equals(response.password(), NO_PASSWORD) ? "none" : "some") + " readOnly="
                         + response.readOnly()));
         if (accepted) {
             line = fresh;
@@ -103,21 +108,21 @@ final class SessionClient implements AutoCloseable {
     }
 
     /// Sends a batch, and reads until all replies have arrived or the connection is closed.
-    void ask(List<Frame> frames, List<TranscriptLine> transcript) throws IOException {
-        FrameConnection current = line;
-        if (current == null) {
-            throw new IllegalStateException("session #" + number + " is not connected");
-        }
+    void ask(List<Frame> frames) throws IOException {
+        FrameConnection current = Objects.requireNonNull(line);
         Map<Integer, Frame> outstanding = new HashMap<>();
         List<byte[]> bytes = new ArrayList<>();
-        int waiting = 0;
         for (Frame frame : frames) {
             int own = frame.xid(++xid);
             outstanding.put(own, frame);
             bytes.add(frame.bytes(own, seen));
-            waiting++;
         }
         current.send(bytes);
+        read(current, outstanding, frames.size());
+    }
+
+    private void read(FrameConnection current, Map<Integer, Frame> outstanding, int replies) throws IOException {
+        int waiting = replies;
         while (waiting > 0) {
             byte[] message = current.receive();
             if (message == null) {
@@ -125,14 +130,14 @@ final class SessionClient implements AutoCloseable {
                 disconnect();
                 return;
             }
-            if (recordMessage(message, outstanding, transcript)) {
+            if (recordMessage(message, outstanding)) {
                 waiting--;
             }
         }
     }
 
     /// @return whether it is a reply
-    private boolean recordMessage(byte[] message, Map<Integer, Frame> outstanding, List<TranscriptLine> transcript) {
+    private boolean recordMessage(byte[] message, Map<Integer, Frame> outstanding) {
         JuteReader in = new JuteReader(message);
         int answered = in.readInt();
         long zxid = in.readLong();
@@ -150,7 +155,7 @@ final class SessionClient implements AutoCloseable {
 
     /// Waits briefly for the server to close the connection. A ping cannot show that, as a closing server may
     /// still answer it.
-    void expectEnd(List<TranscriptLine> transcript) throws IOException {
+    void expectEnd() throws IOException {
         if (line != null && line.isEndedWithin(ENDS_WITHIN_MILLIS)) {
             transcript.add(TranscriptLine.of("closed"));
             disconnect();
@@ -158,32 +163,21 @@ final class SessionClient implements AutoCloseable {
     }
 
     /// Reads all pending events.
-    void readEvents(List<TranscriptLine> transcript) throws IOException {
+    void readEvents() throws IOException {
         if (line != null) {
-            ask(List.of(PING), transcript);
+            ask(List.of(PING));
         }
     }
 
-    void sendGarbage(byte[] bytes, List<TranscriptLine> transcript) throws IOException {
-        FrameConnection current = line;
-        if (current == null) {
-            throw new IllegalStateException("session #" + number + " is not connected");
-        }
+    void sendGarbage(byte[] bytes) throws IOException {
+        FrameConnection current = Objects.requireNonNull(line);
         current.sendBytes(bytes);
-        byte[] message = current.receive();
-        while (message != null) {
-            boolean _ = recordMessage(message, Map.of(), transcript);
-            message = current.receive();
-        }
-        transcript.add(TranscriptLine.of("closed"));
-        disconnect();
+        read(current, Map.of(), Integer.MAX_VALUE);
     }
 
     /// Reconnects with a short session timeout and disconnects, so that the session expires soon.
-    void shortenTimeout(int timeoutMillis, List<TranscriptLine> transcript) throws IOException {
-        reconnect(
-                new ConnectRequest(0, new io.quorate.model.Zxid(seen), timeoutMillis, session, password, true, false),
-                transcript);
+    void shortenTimeout(int timeoutMillis) throws IOException {
+        reconnect(new ConnectRequest(0, new Zxid(seen), timeoutMillis, session, password, true, false));
         disconnect();
     }
 
@@ -192,10 +186,5 @@ final class SessionClient implements AutoCloseable {
             line.close();
             line = null;
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        disconnect();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.differential;
 
+import io.quorate.acceptance.load.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,22 +9,17 @@ import java.util.List;
 final class Shrinker {
     private static final int MAX_ATTEMPTS = 150;
 
-    /// Whether a script still shows a difference.
-    interface Question {
-        boolean stillDiffers(Script script) throws Exception;
-    }
-
-    private final Question question;
+    private final Parallel.Step<Script, Boolean> stillDiffers;
     private Script best;
     private int attempts;
 
-    private Shrinker(Script script, Question question) {
+    private Shrinker(Script script, Parallel.Step<Script, Boolean> stillDiffers) {
         this.best = script;
-        this.question = question;
+        this.stillDiffers = stillDiffers;
     }
 
-    static Script shrink(Script script, Question question) throws Exception {
-        var shrinker = new Shrinker(script, question);
+    static Script shrink(Script script, Parallel.Step<Script, Boolean> stillDiffers) throws Exception {
+        var shrinker = new Shrinker(script, stillDiffers);
         shrinker.dropSteps();
         shrinker.dropRequests();
         return shrinker.best;
@@ -64,7 +60,7 @@ final class Shrinker {
             return false;
         }
         Script shorter = best.with(steps);
-        if (!question.stillDiffers(shorter)) {
+        if (!stillDiffers.apply(shorter)) {
             return false;
         }
         best = shorter;

@@ -11,8 +11,8 @@ import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.acceptance.secure.Authority;
 import io.quorate.acceptance.secure.Jaas;
+import io.quorate.acceptance.secure.TlsFiles;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.nio.file.Files;
@@ -40,11 +40,6 @@ final class HeldConnectionsTest {
     /// These need no process. Each follows a handover on request.
     private static final List<Disruption> CHANGES = List.of(STOP, PARTITION);
 
-    private static final String LOGINS = """
-            Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_alice="wonder"; };
-            Alice { org.apache.zookeeper.server.auth.DigestLoginModule required username="alice" password="wonder"; };
-            """;
-
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
@@ -58,21 +53,9 @@ final class HeldConnectionsTest {
     /// Each counter's ACL admits only one of the session's identities.
     @Test
     void aConnectionKeepsItsTlsSaslAndDigestIdentities() throws Exception {
-        var authority = new Authority("authority");
-        Path directory = testbed.directory();
-        String trusted = authority.publish(directory.resolve("trusted.pem")).toString();
-        Path serverKeys = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
-        Path clientKeys = Authority.write(authority.issue("CN=alice"), directory.resolve("alice.pem"));
-        Path logins = Files.writeString(directory.resolve("jaas.conf"), LOGINS);
-        Ensemble ensemble = testbed.proxiedEnsemble(
-                3,
-                Load.settings(Map.of(
-                        "authProvider.1",
-                        "org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
-                        "ssl.keyStore.location",
-                        serverKeys.toString(),
-                        "ssl.trustStore.location",
-                        trusted)));
+        TlsFiles tls = TlsFiles.in(testbed.directory());
+        Path logins = Files.writeString(testbed.directory().resolve("jaas.conf"), Jaas.USERS);
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(tls.settings(Jaas.PROVIDER)));
         int securePort = Ports.reserve();
         for (Member member : ensemble.members()) {
             Jaas.use(logins, member);
@@ -81,15 +64,7 @@ final class HeldConnectionsTest {
         ensemble.start();
 
         AutoCloseable _ = testbed.closing(Jaas.useForClients(logins));
-        var config = new ZKClientConfig();
-        Map.of(
-                        "zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty",
-                        "zookeeper.client.secure", "true",
-                        "zookeeper.ssl.keyStore.location", clientKeys.toString(),
-                        "zookeeper.ssl.trustStore.location", trusted,
-                        "zookeeper.sasl.clientconfig", "Alice",
-                        "zookeeper.fips-mode", "false")
-                .forEach(config::setProperty);
+        ZKClientConfig config = Jaas.login("Alice", tls.client("alice"));
         StockClient alice =
                 testbed.closing(StockClient.connect("127.0.0.1:" + securePort, Load.SESSION_MILLIS, config));
         alice.awaitEvent(KeeperState.SaslAuthenticated);

@@ -28,14 +28,14 @@ final class FramesTest {
         try (RawSession theirBystander = new RawSession(apache, SESSION_MILLIS);
                 RawSession bystander = new RawSession(ours, SESSION_MILLIS)) {
             for (FrameCase frames : FrameCases.all()) {
-                String theirs = new Probe(apache.clientPort()).outcome(frames);
-                String outcome = new Probe(ours.clientPort()).outcome(frames);
-                String pair = "%s\n    Apache's: %s\n    ours:     %s".formatted(frames, theirs, outcome);
+                String theirs = Probe.outcome(frames, apache);
+                String outcome = Probe.outcome(frames, ours);
+                String pair = "%s\n    Apache's: %s\n    ours:     %s".formatted(frames.name(), theirs, outcome);
                 if (theirs.equals(outcome)) {
                     if (IntendedDifferences.expects(frames) && ours.flavor() != Flavor.APACHE) {
                         differences.add(pair + "\n    a difference was expected here");
                     }
-                } else if (IntendedDifferences.reason(frames, theirs, outcome).isEmpty()) {
+                } else if (!IntendedDifferences.explain(frames, theirs, outcome)) {
                     differences.add(pair);
                 }
                 theirBystander.ping();

@@ -3,15 +3,13 @@ package io.quorate.acceptance.frames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,6 +30,13 @@ final class GarbageTest {
     private static final int SESSION_MILLIS = 60_000;
     private static final int PINGS = 100;
     private static final int MAX_FRAME = 0xfffff;
+    private static final byte[] INCOMPLETE =
+            new Bytes().number(MAX_FRAME).raw(new byte[MAX_FRAME - 1]).unframed();
+    private static final byte[] LARGE_WRITE = Bytes.header(1, 5)
+            .text("/nowhere")
+            .text("x".repeat(900_000))
+            .number(-1)
+            .framed();
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
@@ -38,73 +45,15 @@ final class GarbageTest {
 
     private enum Misbehavior {
         /// Random bytes instead of a handshake.
-        NOISE {
-            @Override
-            void send(Socket socket, Random random) throws IOException {
-                byte[] noise = new byte[random.nextInt(1, 200_000)];
-                random.nextBytes(noise);
-                socket.getOutputStream().write(noise);
-            }
-        },
+        NOISE,
         /// A large request without its last byte.
-        HALF_A_REQUEST {
-            @Override
-            void send(Socket socket, Random random) throws IOException {
-                begin(socket);
-                socket.getOutputStream().write(new Bytes().number(MAX_FRAME).unframed());
-                socket.getOutputStream().write(new byte[MAX_FRAME - 1]);
-            }
-        },
+        HALF_A_REQUEST,
         /// Requests large replies and does not read them.
-        NEVER_READS {
-            @Override
-            void send(Socket socket, Random random) throws IOException {
-                begin(socket);
-                for (int i = 1; i <= 300; i++) {
-                    socket.getOutputStream()
-                            .write(Bytes.header(i, 4).text("/large").one(0).framed());
-                }
-            }
-        },
+        NEVER_READS,
         /// Requests that cannot be decoded, many of them.
-        MALFORMED {
-            @Override
-            void send(Socket socket, Random random) throws IOException {
-                begin(socket);
-                for (int i = 1; i <= 300; i++) {
-                    byte[] body = new byte[random.nextInt(60)];
-                    random.nextBytes(body);
-                    socket.getOutputStream()
-                            .write(Bytes.header(i, random.nextInt(1, 10))
-                                    .raw(body)
-                                    .framed());
-                }
-            }
-        },
+        MALFORMED,
         /// Several large requests in a row.
-        LARGE {
-            @Override
-            void send(Socket socket, Random random) throws IOException {
-                begin(socket);
-                byte[] request = Bytes.header(1, 5)
-                        .text("/nowhere")
-                        .number(900_000)
-                        .repeated(0, 900_000)
-                        .number(-1)
-                        .framed();
-                for (int i = 0; i < 3; i++) {
-                    socket.getOutputStream().write(request);
-                }
-            }
-        };
-
-        abstract void send(Socket socket, Random random) throws IOException;
-
-        private static void begin(Socket socket) throws IOException {
-            socket.getOutputStream().write(Bytes.newSession(SESSION_MILLIS));
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            in.skipNBytes(in.readInt());
-        }
+        LARGE
     }
 
     @Test
@@ -115,12 +64,12 @@ final class GarbageTest {
         try (StockClient client = StockClient.connect(server)) {
             client.create("/large", new byte[900_000]);
         }
-        List<Socket> sockets = new ArrayList<>();
+        List<FrameConnection> sockets = new ArrayList<>();
         try (RawSession bystander = new RawSession(server, SESSION_MILLIS);
                 ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 for (int i = 0; i < CONNECTIONS; i++) {
-                    Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
+                    var socket = new FrameConnection(server.clientPort(), 0);
                     sockets.add(socket);
                     Misbehavior misbehavior = Misbehavior.values()[i % Misbehavior.values().length];
                     Random random = new Random(i);
@@ -135,7 +84,7 @@ final class GarbageTest {
                 bystander.ping();
                 assertThat(server.alive()).isTrue();
             } finally {
-                for (Socket socket : sockets) {
+                for (FrameConnection socket : sockets) {
                     socket.close();
                 }
             }
@@ -147,13 +96,43 @@ final class GarbageTest {
         assertThat(server.logLines()).noneMatch(line -> line.contains("OutOf") || line.contains("ERROR"));
     }
 
-    private void misbehave(Misbehavior misbehavior, Socket socket, Random random) {
+    private void misbehave(Misbehavior misbehavior, FrameConnection socket, Random random) {
         try {
-            misbehavior.send(socket, random);
+            if (misbehavior != Misbehavior.NOISE) {
+                socket.sendBytes(Bytes.newSession(SESSION_MILLIS));
+                socket.receive();
+            }
+            switch (misbehavior) {
+                case NOISE -> socket.sendBytes(noise(random, 1, 200_000));
+                case HALF_A_REQUEST -> socket.sendBytes(INCOMPLETE);
+                case NEVER_READS ->
+                    socket.send(many(xid -> Bytes.header(xid, 4).text("/large").one(0)));
+                case MALFORMED ->
+                    socket.send(
+                            many(xid -> Bytes.header(xid, random.nextInt(1, 10)).raw(noise(random, 0, 60))));
+                case LARGE -> {
+                    for (int i = 0; i < 3; i++) {
+                        socket.sendBytes(LARGE_WRITE);
+                    }
+                }
+            }
         } catch (IOException _) {
             // The server may close the connection.
         } finally {
             said.countDown();
         }
+    }
+
+    private static List<byte[]> many(IntFunction<Bytes> request) {
+        return IntStream.rangeClosed(1, 300)
+                .mapToObj(request)
+                .map(Bytes::unframed)
+                .toList();
+    }
+
+    private static byte[] noise(Random random, int minBytes, int maxBytes) {
+        byte[] noise = new byte[random.nextInt(minBytes, maxBytes)];
+        random.nextBytes(noise);
+        return noise;
     }
 }

@@ -1,8 +1,6 @@
 package io.quorate.acceptance.frames;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Intended differences, each with the reason why no application that works with ZooKeeper is affected.
 final class IntendedDifferences {
@@ -55,26 +53,17 @@ final class IntendedDifferences {
     /// @param frames a pattern of the cases' names
     /// @param apache a pattern of outcomes
     /// @param ours a pattern of outcomes
-    private record Difference(String frames, String apache, String ours, String why) {
-        boolean concerns(FrameCase frame) {
-            return Pattern.matches(frames, frame.name());
-        }
+    private record Difference(String frames, String apache, String ours, String why) {}
 
-        boolean covers(String apaches, String ourOutcome) {
-            return Pattern.matches(apache, apaches) && Pattern.matches(ours, ourOutcome);
-        }
-    }
-
-    /// The reason for this difference; empty if it is not intended.
-    static Optional<String> reason(FrameCase frames, String apache, String ours) {
+    static boolean explain(FrameCase frames, String apache, String ours) {
         return ALL.stream()
-                .filter(difference -> difference.concerns(frames) && difference.covers(apache, ours))
-                .map(Difference::why)
-                .findFirst();
+                .anyMatch(known -> frames.name().matches(known.frames())
+                        && apache.matches(known.apache())
+                        && ours.matches(known.ours()));
     }
 
     /// Whether a difference is expected in this case.
     static boolean expects(FrameCase frames) {
-        return ALL.stream().anyMatch(difference -> difference.concerns(frames));
+        return ALL.stream().anyMatch(known -> frames.name().matches(known.frames()));
     }
 }

@@ -1,11 +1,11 @@
 package io.quorate.acceptance.frames;
 
-import java.io.DataInputStream;
-import java.io.EOFException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.FrameConnection;
+import io.quorate.acceptance.harness.Member;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 
@@ -22,43 +22,31 @@ final class Probe {
     private static final byte[] PING = Bytes.header(-2, 11).framed();
     private static final byte[] HANDSHAKE = Bytes.newSession(30_000);
 
-    private final int port;
+    private Probe() {}
 
-    Probe(int port) {
-        this.port = port;
-    }
-
-    String outcome(FrameCase frames) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            DataInputStream in = new DataInputStream(socket.getInputStream());
+    static String outcome(FrameCase frames, Member server) throws IOException {
+        try (var connection = new FrameConnection(server.clientPort(), PATIENCE_MILLIS)) {
             if (frames.inSession()) {
-                socket.getOutputStream().write(HANDSHAKE);
-                frame(in);
+                connection.sendBytes(HANDSHAKE);
+                assertThat(connection.receive()).isNotNull();
             }
-            StringBuilder outcome = new StringBuilder();
-            try {
-                socket.getOutputStream().write(frames.bytes());
-                if (frames.awaitsMore()) {
-                    socket.setSoTimeout(QUIET_MILLIS);
-                }
-                byte[] answer = frame(in);
-                outcome.append(frames.inSession() ? reply(answer) : handshake(answer))
-                        .append(", ");
-                if (!endsSoon(answer)) {
-                    socket.getOutputStream().write(PING);
-                }
-                byte[] pong = frame(in);
-                return outcome.append(pong.length == PONG_BYTES ? "open" : "and more")
-                        .toString();
-            } catch (SocketTimeoutException _) {
-                return outcome.append(frames.awaitsMore() ? "waiting" : "silent")
-                        .toString();
-            } catch (EOFException | SocketException _) {
-                // A reset counts as closed: which of the two occurs depends on timing.
-                return outcome.append("closed").toString();
+            connection.sendBytes(frames.bytes());
+            if (frames.awaitsMore()) {
+                boolean mustClose = server.flavor() == Flavor.QUORATE && IntendedDifferences.expects(frames);
+                return connection.isEndedWithin(mustClose ? PATIENCE_MILLIS : QUIET_MILLIS) ? "closed" : "waiting";
             }
+            byte[] answer = connection.receive();
+            if (answer == null) {
+                return "closed";
+            }
+            if (!endsSoon(answer)) {
+                connection.sendBytes(PING);
+            }
+            byte[] pong = connection.receive();
+            String state = pong == null ? "closed" : pong.length == PONG_BYTES ? "open" : "and more";
+            return (frames.inSession() ? reply(answer) : handshake(answer)) + ", " + state;
+        } catch (SocketTimeoutException _) {
+            return "silent";
         }
     }
 
@@ -67,12 +55,6 @@ final class Probe {
         return answer.length == PONG_BYTES
                 && ByteBuffer.wrap(answer).getInt(PONG_BYTES - Integer.BYTES) == UNIMPLEMENTED
                 && ByteBuffer.wrap(answer).getLong(Integer.BYTES) == -1;
-    }
-
-    private static byte[] frame(DataInputStream in) throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        return frame;
     }
 
     private static String handshake(byte[] frame) {

@@ -2,45 +2,41 @@ package io.quorate.acceptance.protocol;
 
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.load.Parallel;
 import io.quorate.harness.Eventually;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /// Finds out for each create mode when the znode is deleted.
 final class CreateModes {
-    private static final long TTL_MILLIS = 1_000;
+    private static final long TTL_MILLIS = 200;
 
     private CreateModes() {}
 
     static List<Row> rows(ServerPair pair) throws Exception {
-        List<Callable<Row>> rows = new ArrayList<>();
-        for (CreateMode mode : CreateMode.values()) {
-            rows.add(() -> pair.row(mode.name(), String.valueOf(mode.toFlag()), server -> lifetime(server, mode)));
-        }
-        return ServerPair.inParallel(rows);
+        return Parallel.map(
+                List.of(CreateMode.values()),
+                mode -> pair.row(mode.name(), mode.toFlag(), server -> lifetime(server, mode)));
     }
 
     /// Creates two znodes, one with a child unless it is ephemeral, and closes their session. Then deletes the
     /// child. Any automatic deletion is complete once a later container and a later TTL znode are gone.
     private static String lifetime(Member server, CreateMode mode) throws Exception {
-        String root = "/mode-" + mode.name().toLowerCase(Locale.ROOT);
+        String root = "/mode-" + mode;
         try (StockClient observer = StockClient.connect(server)) {
             ZooKeeper zk = observer.zk();
             create(zk, root, CreateMode.PERSISTENT);
             String used;
             String unused;
             try (StockClient owner = StockClient.connect(server)) {
-                used = create(owner.zk(), root + "/used", mode);
-                if (!mode.isEphemeral()) {
-                    create(owner.zk(), used + "/c", CreateMode.PERSISTENT);
-                }
+                used = mode.isEphemeral()
+                        ? create(owner.zk(), root + "/used", mode)
+                        : createWithChild(owner.zk(), root + "/used", mode);
                 unused = create(owner.zk(), root + "/unused", mode);
             } catch (KeeperException e) {
                 return RawClient.error(e.code().intValue());
@@ -50,8 +46,7 @@ final class CreateModes {
                 return "deleted with its session" + number;
             }
             zk.delete(used + "/c", -1);
-            create(zk, root + "/container", CreateMode.CONTAINER);
-            create(zk, root + "/container/c", CreateMode.PERSISTENT);
+            createWithChild(zk, root + "/container", CreateMode.CONTAINER);
             zk.delete(root + "/container/c", -1);
             create(zk, root + "/ttl", CreateMode.PERSISTENT_WITH_TTL);
             Eventually.holds(
@@ -79,5 +74,14 @@ final class CreateModes {
         return mode.isTTL()
                 ? zk.create(path, null, Ids.OPEN_ACL_UNSAFE, mode, new Stat(), TTL_MILLIS)
                 : zk.create(path, null, Ids.OPEN_ACL_UNSAFE, mode);
+    }
+
+    /// In one txn, so that the TTL cannot end in between. A sequential znode must be the first child of its parent.
+    private static String createWithChild(ZooKeeper zk, String path, CreateMode mode) throws Exception {
+        String name = mode.isSequential() ? path + "0000000000" : path;
+        zk.multi(List.of(
+                Op.create(path, null, Ids.OPEN_ACL_UNSAFE, mode, TTL_MILLIS),
+                Op.create(name + "/c", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)));
+        return name;
     }
 }

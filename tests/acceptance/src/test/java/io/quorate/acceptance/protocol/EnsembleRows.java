@@ -5,13 +5,14 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Parallel;
 import io.quorate.harness.Eventually;
+import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooKeeper.States;
 
 /// The rows that need an ensemble of two: local sessions, and read-only mode after one server is killed.
 ///
@@ -25,16 +26,19 @@ record EnsembleRows(Row onLocalSession, ServerPair survivors) {
         Ensemble ours = two(testbed, Flavor.QUORATE);
         ServerPair first = new ServerPair(apaches.member(1), ours.member(1));
         Code code = Code.EPHEMERALONLOCALSESSION;
-        Row onLocalSession = first.row(code.name(), String.valueOf(code.intValue()), EnsembleRows::asksForAnEphemeral);
+        Row onLocalSession = first.row(code.name(), code.intValue(), EnsembleRows::asksForAnEphemeral);
         apaches.member(2).kill();
         ours.member(2).kill();
+        Parallel.forEach(
+                List.of(first.apache(), first.quorate()),
+                survivor -> Eventually.holds(
+                        survivor + " is read-only", () -> survivor.ask("isro").equals("ro")));
         return new EnsembleRows(onLocalSession, first);
     }
 
     private static Ensemble two(Testbed testbed, Flavor flavor) {
-        Ensemble ensemble =
-                testbed.ensemble(2, flavor, Map.of("localSessionsEnabled", "true", "readonlymode.enabled", "true"));
-        // Apache's server takes the latter as a system property only.
+        Ensemble ensemble = testbed.ensemble(2, flavor, Map.of("localSessionsEnabled", "true"));
+        // Apache's server takes this as a system property only.
         ensemble.members().forEach(member -> member.setProperty("readonlymode.enabled", "true"));
         return ensemble.start();
     }
@@ -46,9 +50,8 @@ record EnsembleRows(Row onLocalSession, ServerPair survivors) {
     }
 
     static String reads(Member server) {
-        try (StockClient client = reader(server)) {
-            return client.events().states().contains(KeeperState.ConnectedReadOnly) ? RawClient.SUCCESS : "not told";
-        }
+        reader(server).close();
+        return RawClient.SUCCESS;
     }
 
     static String writes(Member server) throws Exception {
@@ -59,10 +62,7 @@ record EnsembleRows(Row onLocalSession, ServerPair survivors) {
 
     private static StockClient reader(Member server) {
         StockClient client = StockClient.readOnlyAllowed(server.address(), TIMEOUT_MILLIS);
-        Eventually.holds(
-                server + " serves read-only clients",
-                () -> client.zk().getState() == States.CONNECTEDREADONLY
-                        && client.events().states().contains(KeeperState.ConnectedReadOnly));
+        client.awaitEvent(KeeperState.ConnectedReadOnly);
         return client;
     }
 

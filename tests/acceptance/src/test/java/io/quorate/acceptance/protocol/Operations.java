@@ -2,12 +2,12 @@ package io.quorate.acceptance.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.acceptance.load.Parallel;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import java.lang.reflect.Field;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,29 +22,18 @@ final class Operations {
     private Operations() {}
 
     static List<Row> rows(ServerPair pair) throws Exception {
-        List<Row> rows = new ArrayList<>();
-        for (Map.Entry<Integer, String> named : names().entrySet()) {
-            OpCode op = OpCode.of(named.getKey());
-            rows.add(op == null ? unknownHere(named) : row(op, named.getValue(), pair));
-        }
-        return rows;
+        return Parallel.map(names().entrySet(), named -> row(named.getValue(), named.getKey(), pair));
     }
 
-    private static Row unknownHere(Map.Entry<Integer, String> named) {
-        return new Row(named.getValue(), String.valueOf(named.getKey()), Row.NOT_TRIED, Row.NOT_TRIED, "");
-    }
-
-    private static Row row(OpCode op, String name, ServerPair pair) throws Exception {
-        String root = "/op-" + op.name().toLowerCase(Locale.ROOT);
-        Request asked = request(op, root);
+    private static Row row(String name, int code, ServerPair pair) throws Exception {
+        String root = "/op-" + name;
+        OpCode op = OpCode.of(code);
+        Request asked = op == null ? null : request(op, root);
         if (asked == null) {
-            return new Row(name, String.valueOf(op.code()), Row.NOT_TRIED, Row.NOT_TRIED, "");
+            return Row.untried(name, code);
         }
         Request watching = new Request.Watchable(OpCode.GET_DATA, root + "/c", true);
-        return pair.row(
-                name,
-                String.valueOf(op.code()),
-                ServerPair.asking(creation(root), creation(root + "/c"), watching, asked));
+        return pair.row(name, code, ServerPair.asking(creation(root), creation(root + "/c"), watching, asked));
     }
 
     /// Apache's name where it has one.
@@ -68,7 +57,11 @@ final class Operations {
     }
 
     static Request creation(String path) {
-        return new Request.Create(OpCode.CREATE, path, DATA, List.copyOf(Acl.OPEN), 0, 0);
+        return creation(path, "data");
+    }
+
+    static Request creation(String path, String data) {
+        return new Request.Create(OpCode.CREATE, path, data.getBytes(UTF_8), List.copyOf(Acl.OPEN), 0, 0);
     }
 
     /// Null for opcodes that clients do not send.

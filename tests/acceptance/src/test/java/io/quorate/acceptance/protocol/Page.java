@@ -110,7 +110,9 @@ final class Page {
                 .append("\n\n")
                 .append(WORDS.get(title))
                 .append("\n\n| | number | Apache 3.10.0 | Quorate | |\n| --- | --- | --- | --- | --- |\n")
-                .append(rows.stream().map(row -> row.line() + "\n").collect(Collectors.joining())));
+                .append(rows.stream()
+                        .map(row -> row.line(notes(title).getOrDefault(row.name(), "")) + "\n")
+                        .collect(Collectors.joining())));
         return page.toString();
     }
 }

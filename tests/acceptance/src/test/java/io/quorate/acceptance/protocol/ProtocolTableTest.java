@@ -1,5 +1,6 @@
 package io.quorate.acceptance.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
@@ -7,13 +8,11 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,32 +63,16 @@ final class ProtocolTableTest {
         if (Boolean.getBoolean("protocol.write")) {
             Files.writeString(PAGE, page);
         }
-        assertThat(differingLines(Files.readString(PAGE), page))
-                .as("lines that are not what is seen; -Dprotocol.write=true writes the page")
-                .isEmpty();
-        assertThat(unexplained(tables))
-                .as("what differs, or is not tried, has a note in Page")
-                .isEmpty();
-        for (EventType type : EventType.values()) {
-            // None is for states, which have a table of their own.
-            assertThat(type == EventType.None || page.contains(type.name()))
-                    .as("%s is there", type)
-                    .isTrue();
-        }
-    }
-
-    /// The differing lines: `-` for the file, `+` for the observed behavior.
-    private static List<String> differingLines(String written, String seen) {
-        List<String> lines = new ArrayList<>();
-        written.lines()
-                .filter(line -> seen.lines().noneMatch(line::equals))
-                .map("- "::concat)
-                .forEach(lines::add);
-        seen.lines()
-                .filter(line -> written.lines().noneMatch(line::equals))
-                .map("+ "::concat)
-                .forEach(lines::add);
-        return lines;
+        assertThat(PAGE)
+                .as("-Dprotocol.write=true writes the page")
+                .usingCharset(UTF_8)
+                .hasContent(page);
+        tables.forEach((title, rows) -> assertThat(Page.notes(title).keySet())
+                .as("notes on %s; a row needs one if it differs or is not tried", title)
+                .containsAll(rows.stream().filter(Row::needsNote).map(Row::name).toList())
+                .isSubsetOf(rows.stream().map(Row::name).toList()));
+        // None is for states, which have a table of their own.
+        assertThat(EnumSet.complementOf(EnumSet.of(EventType.None))).allMatch(type -> page.contains(type.name()));
     }
 
     private static Map<String, List<Row>> tables(ServerPair pair, ServerPair enforcingAuth, EnsembleRows left)
@@ -103,24 +86,6 @@ final class ProtocolTableTest {
         tables.put(Page.SCHEMES_IN_ACLS, Schemes.inAcls(pair));
         tables.put(Page.SCHEMES_IN_PACKETS, Schemes.inPackets(pair));
         tables.put(Page.ERRORS, Errors.rows(pair, enforcingAuth, left));
-        tables.replaceAll((title, rows) ->
-                rows.stream().map(row -> row.with(Page.notes(title))).toList());
         return tables;
-    }
-
-    private static List<String> unexplained(Map<String, List<Row>> tables) {
-        List<String> found = new ArrayList<>();
-        tables.forEach((title, rows) -> {
-            Set<String> noted = new HashSet<>(Page.notes(title).keySet());
-            for (Row row : rows) {
-                boolean plain = row.agrees() && !row.apache().equals(Row.NOT_TRIED);
-                if (!plain && row.note().isEmpty()) {
-                    found.add(title + ": " + row.line());
-                }
-                noted.remove(row.name());
-            }
-            noted.forEach(name -> found.add(title + ": a note on " + name + ", which there is not"));
-        });
-        return found;
     }
 }

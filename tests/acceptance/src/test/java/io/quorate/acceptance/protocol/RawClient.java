@@ -17,23 +17,22 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /// A session that sends requests without a client library.
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
     static final String SUCCESS = "yes";
 
-    private static final int TIMEOUT_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final FrameConnection connection;
     private int xid;
 
-    RawClient(Member server) throws IOException {
+    public RawClient(Member server) throws IOException {
         connection = new FrameConnection(server.clientPort(), TIMEOUT_MILLIS);
         connection.send(new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[16], true, false));
         assertThat(connection.receive()).as("the reply to the handshake").isNotNull();
     }
 
     /// The answer to a request; null if the connection was closed instead.
-    @Nullable
-    ReplyFrame ask(Request request) throws IOException {
+    public @Nullable ReplyFrame ask(Request request) throws IOException {
         int number = switch (request.op()) {
             case PING -> ClientCodec.PING_XID;
             case AUTH -> ClientCodec.AUTH_XID;

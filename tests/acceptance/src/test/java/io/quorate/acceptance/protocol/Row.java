@@ -1,24 +1,21 @@
 package io.quorate.acceptance.protocol;
 
-import java.util.Map;
-
 /// The behavior of both servers for one feature.
 ///
 /// @param number on the wire; empty if it has none
-/// @param note the explanation in the last column
-record Row(String name, String number, String apache, String quorate, String note) {
+record Row(String name, String number, String apache, String quorate) {
     static final String NOT_TRIED = "–";
 
-    boolean agrees() {
-        return apache.equals(quorate);
+    static Row untried(String name, int number) {
+        return new Row(name, String.valueOf(number), NOT_TRIED, NOT_TRIED);
     }
 
-    /// @param notes by name
-    Row with(Map<String, String> notes) {
-        return new Row(name, number, apache, quorate, notes.getOrDefault(name, note));
+    boolean needsNote() {
+        return !apache.equals(quorate) || apache.equals(NOT_TRIED);
     }
 
-    String line() {
+    /// @param note the explanation in the last column
+    String line(String note) {
         return "| `%s` | %s | %s | %s | %s |".formatted(name, number, apache, quorate, note);
     }
 }

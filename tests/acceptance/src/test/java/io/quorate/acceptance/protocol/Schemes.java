@@ -2,14 +2,15 @@ package io.quorate.acceptance.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.acceptance.load.Parallel;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,49 +24,38 @@ final class Schemes {
     /// A valid ACL id and valid credentials of a scheme.
     private record Sample(String id, String credentials) {}
 
-    private static final Map<String, Sample> WORDS = new LinkedHashMap<>();
-
-    static {
-        WORDS.put("world", new Sample("anyone", ""));
-        WORDS.put("auth", new Sample("", ""));
-        WORDS.put("super", new Sample("", ""));
-        WORDS.put("ip", new Sample("127.0.0.0/8", ""));
-        WORDS.put("digest", new Sample("user:hash", "user:password"));
-        WORDS.put("ensemble", new Sample("blue", "blue"));
-        WORDS.put("sasl", new Sample("user", "user"));
-        WORDS.put("x509", new Sample("CN=user", "CN=user"));
-        WORDS.put("key", new Sample("1", "1"));
-    }
+    private static final Map<String, Sample> WORDS = Map.of(
+            "world", new Sample("anyone", ""),
+            "auth", new Sample("", ""),
+            "super", new Sample("", ""),
+            "ip", new Sample("127.0.0.0/8", ""),
+            "digest", new Sample("user:hash", "user:password"),
+            "ensemble", new Sample("blue", "blue"),
+            "sasl", new Sample("user", "user"),
+            "x509", new Sample("CN=user", "CN=user"),
+            "key", new Sample("1", "1"));
 
     private Schemes() {}
 
     static List<Row> inAcls(ServerPair pair) throws Exception {
-        List<Row> rows = new ArrayList<>();
-        for (String scheme : names()) {
+        return Parallel.map(names(), scheme -> {
             Acl entry = new Acl(Acl.ALL, new Identity(scheme, words(scheme).id()));
             // The scheme `auth` needs an authenticated session.
             Request proof = new Request.Auth(0, "digest", "user:password".getBytes(UTF_8));
             Request create = new Request.Create(OpCode.CREATE, "/scheme-" + scheme, new byte[0], List.of(entry), 0, 0);
-            rows.add(pair.row(scheme, "", ServerPair.asking(proof, create)));
-        }
-        return rows;
+            return pair.row(scheme, "", ServerPair.asking(proof, create));
+        });
     }
 
     static List<Row> inPackets(ServerPair pair) throws Exception {
-        List<Row> rows = new ArrayList<>();
-        for (String scheme : names()) {
+        return Parallel.map(names(), scheme -> {
             byte[] credentials = words(scheme).credentials().getBytes(UTF_8);
-            rows.add(pair.row(scheme, "", ServerPair.asking(new Request.Auth(0, scheme, credentials))));
-        }
-        return rows;
+            return pair.row(scheme, "", ServerPair.asking(new Request.Auth(0, scheme, credentials)));
+        });
     }
 
     private static Sample words(String scheme) {
-        Sample words = WORDS.get(scheme);
-        if (words == null) {
-            throw new AssertionError("Apache has a scheme '" + scheme + "' that has no words here");
-        }
-        return words;
+        return Objects.requireNonNull(WORDS.get(scheme), "no sample for ZooKeeper's scheme " + scheme);
     }
 
     private static Set<String> names() throws Exception {
@@ -99,7 +89,7 @@ final class Schemes {
 
     private static boolean isInstantiable(Class<?> type) {
         return AuthenticationProvider.class.isAssignableFrom(type)
-                && !java.lang.reflect.Modifier.isAbstract(type.getModifiers())
+                && !Modifier.isAbstract(type.getModifiers())
                 && List.of(type.getConstructors()).stream().anyMatch(made -> made.getParameterCount() == 0);
     }
 }

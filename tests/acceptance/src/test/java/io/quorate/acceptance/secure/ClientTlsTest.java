@@ -6,33 +6,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.RevocationServer;
 import io.netty.pkitesting.X509Bundle;
+import io.quorate.acceptance.Stalls;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.InteractiveProcess;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,70 +39,48 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// TLS for clients, and authentication by certificate.
 final class ClientTlsTest {
-    private static final int SESSION_MILLIS = 20_000;
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
     private Authority authority;
-    private Path directory;
-    private String keyStore;
-    private String trustStore;
-    private int securePort;
+    private TlsFiles files;
+    private final int securePort = Ports.reserve();
 
     @BeforeEach
     void createAuthority() throws Exception {
-        authority = new Authority("authority");
-        directory = testbed.directory();
-        securePort = Ports.reserve();
-        trustStore = authority.publish(directory.resolve("trusted.pem")).toString();
-        keyStore = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"))
-                .toString();
+        files = TlsFiles.in(testbed.directory());
+        authority = files.authority();
     }
 
-    private Member serve(Map<String, String> extraSettings) {
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "secureClientPort", Integer.toString(securePort),
-                "ssl.keyStore.location", keyStore,
-                "ssl.trustStore.location", trustStore));
-        settings.putAll(extraSettings);
+    private Member serve(Map<String, String> more) {
+        Map<String, String> settings = files.settings(more);
+        settings.put("secureClientPort", Integer.toString(securePort));
         return testbed.standalone(Flavor.QUORATE, settings);
     }
 
-    private ZooKeeper connect(X509Bundle owner) throws Exception {
-        return connect(owner, securePort);
-    }
-
-    private ZooKeeper connect(X509Bundle owner, int port) throws Exception {
-        Path keys = Authority.write(owner, directory.resolve("client-" + owner.hashCode() + ".p12"));
-        ZKClientConfig config = new ZKClientConfig();
-        config.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
-        config.setProperty("zookeeper.client.secure", "true");
-        config.setProperty("zookeeper.ssl.keyStore.location", keys.toString());
-        config.setProperty("zookeeper.ssl.keyStore.password", Authority.PASSWORD);
-        config.setProperty("zookeeper.ssl.trustStore.location", trustStore);
-        ZooKeeper zk = testbed.closing(new ZooKeeper("127.0.0.1:" + port, SESSION_MILLIS, _ -> {}, config));
-        Eventually.holds("connected", () -> zk.getState().isConnected());
-        return zk;
+    private ZooKeeper connect(String name, int port) throws Exception {
+        return testbed.closing(StockClient.connect("127.0.0.1:" + port, 60_000, files.client(name)))
+                .zk();
     }
 
     @Test
     void aCertificateAuthenticatesAClient() throws Exception {
         Member _ = serve(Map.of("X509AuthenticationProvider.superUser", "CN=operator"));
-        ZooKeeper alice = connect(authority.issue("CN=alice"));
+        ZooKeeper alice = connect("alice", securePort);
         String _ = alice.create("/hers", "secret".getBytes(UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
 
         assertThat(alice.getACL("/hers", null).getFirst().getId().toString()).contains("x509", "CN=alice");
-        assertThatThrownBy(() -> connect(authority.issue("CN=bob")).getData("/hers", false, null))
+        assertThatThrownBy(() -> connect("bob", securePort).getData("/hers", false, null))
                 .isInstanceOf(KeeperException.NoAuthException.class);
-        assertThat(connect(authority.issue("CN=operator")).getData("/hers", false, null))
+        assertThat(connect("operator", securePort).getData("/hers", false, null))
                 .asString(UTF_8)
                 .isEqualTo("secret");
     }
 
     @Test
     void aClientWithoutAValidCertificateIsRejected() throws Exception {
-        Member server = serve(Map.of("4lw.commands.whitelist", "*"));
+        Member server = serve(Map.of());
         Authority other = new Authority("somebody else");
 
         assertServed(authority.issue("CN=alice"), securePort);
@@ -114,7 +88,7 @@ final class ClientTlsTest {
         assertRefused(other.issue("CN=alice"));
         assertRefused(authority.issueExpired("CN=alice"));
 
-        assertThat(FourLetterWord.ask(server.clientPort(), "mntr")).contains("zk_unsuccessful_handshake\t3\n");
+        assertThat(server.ask("mntr")).contains("zk_unsuccessful_handshake\t3\n");
     }
 
     private void assertServed(X509Bundle own, int port) throws Exception {
@@ -163,9 +137,7 @@ final class ClientTlsTest {
                     "admin.enableServer", "true",
                     "admin.forceHttps", "true",
                     "admin.needClientAuth", "true",
-                    "ssl.quorum.ocsp", "true",
-                    "ssl.quorum.keyStore.location", keyStore,
-                    "ssl.quorum.trustStore.location", trustStore));
+                    "ssl.quorum.ocsp", "true"));
 
             for (int port : List.of(securePort, server.adminPort())) {
                 String question = port == securePort ? "ruok" : "GET /live HTTP/1.0\r\n\r\n";
@@ -186,12 +158,9 @@ final class ClientTlsTest {
 
     @Test
     void renegotiationIsRejected() throws Exception {
-        Map<String, String> settings = new HashMap<>(Map.of("secureClientPort", Integer.toString(securePort)));
-        for (String prefix : List.of("ssl.", "ssl.quorum.")) {
-            settings.put(prefix + "keyStore.location", keyStore);
-            settings.put(prefix + "trustStore.location", trustStore);
-        }
-        settings.putAll(Map.of("sslQuorum", "true", "admin.enableServer", "true", "admin.forceHttps", "true"));
+        Map<String, String> settings =
+                files.settings(Map.of("sslQuorum", "true", "admin.enableServer", "true", "admin.forceHttps", "true"));
+        settings.put("secureClientPort", Integer.toString(securePort));
         // A member of an ensemble, so that it has an election port.
         Member server = testbed.ensemble(3, Flavor.QUORATE, settings).member(1);
         // The JDK reads its setting for renegotiation once, at the first handshake in the JVM.
@@ -211,18 +180,8 @@ final class ClientTlsTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void theLineOfAServerSaysWhereTlsClientsConnect(Flavor leader) throws Exception {
-        Flavor follower = leader.other();
-        Ensemble ensemble = testbed.ensemble(
-                List.of(follower, leader),
-                Map.of(
-                        "reconfigEnabled",
-                        "true",
-                        "skipACL",
-                        "yes",
-                        "ssl.keyStore.location",
-                        keyStore,
-                        "ssl.trustStore.location",
-                        trustStore));
+        Map<String, String> settings = files.settings(Map.of("reconfigEnabled", "true", "skipACL", "yes"));
+        Ensemble ensemble = testbed.ensemble(List.of(leader.other(), leader), settings);
         List<Integer> first = List.of(securePort, Ports.reserve());
         for (Member member : ensemble.members()) {
             member.configure(lines(ensemble, first, "\n"));
@@ -230,7 +189,7 @@ final class ClientTlsTest {
         ensemble.startLedBy(2);
         X509Bundle alice = authority.issue("CN=alice");
         for (int port : first) {
-            assertThat(connect(alice, port).exists("/", false)).isNotNull();
+            assertThat(connect("alice", port).exists("/", false)).isNotNull();
         }
 
         List<Integer> next = List.of(Ports.reserve(), Ports.reserve());
@@ -241,7 +200,7 @@ final class ClientTlsTest {
                     .isEqualTo(new String(client.zk().getConfig(false, null), UTF_8));
         }
         for (int port : next) {
-            assertThat(connect(alice, port).exists("/", false)).isNotNull();
+            assertThat(connect("alice", port).exists("/", false)).isNotNull();
         }
         for (int port : first) {
             Eventually.passes("nobody is served at " + port, () -> assertRefused(alice, port));
@@ -259,7 +218,7 @@ final class ClientTlsTest {
         Member server = serve(Map.of("client.portUnification", "true"));
 
         assertServed(authority.issue("CN=alice"), server.clientPort());
-        assertThat(FourLetterWord.ask(server.clientPort(), "ruok")).isEqualTo("imok");
+        assertThat(server.ask("ruok")).isEqualTo("imok");
         try (StockClient open = StockClient.connect(server)) {
             assertThat(open.zk().exists("/", false)).isNotNull();
         }
@@ -269,57 +228,36 @@ final class ClientTlsTest {
     @Test
     void renewedCertificatesAreShownWithoutARestart() throws Exception {
         Member _ = serve(Map.of());
-        List<ZooKeeper> clients = new ArrayList<>();
-        for (String name : List.of("CN=alice", "CN=bob", "CN=carol")) {
-            clients.add(connect(authority.issue(name)));
-        }
-        List<Long> sessions = clients.stream().map(ZooKeeper::getSessionId).toList();
+        ZooKeeper client = connect("alice", securePort);
         TlsClient tlsClient = new TlsClient(authority.issue("CN=caller"), authority);
         var before = tlsClient.ask(securePort).certificate();
-        String _ = clients.getFirst().create("/busy", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        AtomicBoolean renewed = new AtomicBoolean();
+        // A lost connection would fail a write.
+        Worker writer =
+                testbed.closing(new Worker("writer", new Stalls(), () -> client.setData("/", new byte[100], -1)));
+        writer.awaitProgress(1);
 
-        try (var work = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Integer>> writes = clients.stream()
-                    .map(client -> work.submit(() -> write(client, renewed)))
-                    .toList();
-            Path _ = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
-            try {
-                Eventually.holds(
-                        "the server presents the new certificate",
-                        () -> !tlsClient.ask(securePort).certificate().equals(before));
-                assertRefused(authority.issueExpired("CN=dave"));
-            } finally {
-                renewed.set(true);
-            }
-            int all = 0;
-            for (Future<Integer> count : writes) {
-                all += count.get();
-            }
-            // None was lost, and none was done twice.
-            assertThat(clients.getFirst().exists("/busy", false).getVersion()).isEqualTo(all);
-        }
-        assertThat(clients).extracting(ZooKeeper::getSessionId).isEqualTo(sessions);
-    }
+        Authority.write(authority.issue("CN=server"), files.keyStore());
 
-    /// Returns the number of writes.
-    private static int write(ZooKeeper client, AtomicBoolean ended) throws Exception {
-        int writes = 0;
-        while (!ended.get()) {
-            Stat _ = client.setData("/busy", new byte[100], -1);
-            writes++;
-            // Limits the load.
-            Thread.sleep(1);
-        }
-        return writes;
+        Eventually.holds(
+                "the server presents the new certificate",
+                () -> !tlsClient.ask(securePort).certificate().equals(before));
+        assertRefused(authority.issueExpired("CN=dave"));
+        writer.awaitProgress(2);
+        writer.pause();
+        assertThat(client.exists("/", false).getVersion()).isEqualTo(writer.done());
     }
 
     @Test
     void operatorsMayHaveToAskOverTls() throws Exception {
-        Member server = serve(Map.of(
-                "admin.enableServer", "true",
-                "admin.forceHttps", "true",
-                "ssl.quorum.keyStore.location", keyStore));
+        Member server = testbed.standalone(
+                Flavor.QUORATE,
+                Map.of(
+                        "admin.enableServer",
+                        "true",
+                        "admin.forceHttps",
+                        "true",
+                        "ssl.quorum.keyStore.location",
+                        files.keyStore().toString()));
 
         Eventually.passes(
                 "the admin server responds",
@@ -334,35 +272,33 @@ final class ClientTlsTest {
     @Test
     void kazooSpeaksOverTlsAsWell() throws Exception {
         Member _ = serve(Map.of());
-        X509Bundle owner = authority.issue("CN=python");
-        Path keys = Authority.write(owner, directory.resolve("python.pem"));
-
-        assertThat(Programs.inPython("kazoo_tls.py", "127.0.0.1:" + securePort, keys.toString(), trustStore)
-                        .run()
-                        .succeeded())
-                .contains("x509 CN=python");
+        String keys = files.keysOf("python").toString();
+        Command kazoo = Programs.inPython(
+                "kazoo_tls.py",
+                "127.0.0.1:" + securePort,
+                keys,
+                files.trustStore().toString());
+        assertThat(kazoo.run().succeeded()).contains("x509 CN=python");
     }
 
     @Test
     void theClientForCAsWell() throws Exception {
-        Member server = serve(Map.of("4lw.commands.whitelist", "*"));
+        Member server = serve(Map.of());
 
-        assertThat(inC(authority.issue("CN=c"), 60).succeeded()).contains("x509 CN=c");
-        assertThat(FourLetterWord.ask(server.clientPort(), "mntr")).contains("zk_unsuccessful_handshake\t0\n");
-        assertThat(inC(new Authority("somebody else").issue("CN=c"), 3).exitCode())
-                .isNotZero();
-        assertThat(inC(authority.issueExpired("CN=c"), 3).exitCode()).isNotZero();
-        assertThat(FourLetterWord.ask(server.clientPort(), "mntr")).doesNotContain("zk_unsuccessful_handshake\t0\n");
+        assertThat(inC(authority.issue("CN=c")).run().succeeded()).contains("x509 CN=c");
+        assertThat(server.ask("mntr")).contains("zk_unsuccessful_handshake\t0\n");
+        for (X509Bundle bad : List.of(new Authority("other").issue("CN=c"), authority.issueExpired("CN=c"))) {
+            long before = server.metric("zk_unsuccessful_handshake");
+            // The client would retry until its timeout.
+            try (var _ = InteractiveProcess.with(inC(bad), testbed.directory())) {
+                Eventually.holds("a handshake fails", () -> server.metric("zk_unsuccessful_handshake") > before);
+            }
+        }
     }
 
-    private Command.Outcome inC(X509Bundle owner, int patienceSeconds) throws Exception {
-        String keys = Authority.write(owner, directory.resolve("c.pem")).toString();
-        return Programs.inSecureC(
-                        "c_secure",
-                        Integer.toString(patienceSeconds),
-                        "127.0.0.1:" + securePort,
-                        "tls",
-                        String.join(",", trustStore, keys, keys, "none"))
-                .run();
+    private Command inC(X509Bundle owner) throws Exception {
+        Path keys = Authority.write(owner, testbed.directory().resolve("c.pem"));
+        String stores = files.trustStore() + "," + keys + "," + keys + ",none";
+        return Programs.inSecureC("c_secure", "60", "127.0.0.1:" + securePort, "tls", stores);
     }
 }

@@ -10,18 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// An MIT Kerberos KDC from Debian's packages, with its own realm.
-final class Kdc implements AutoCloseable {
+record Kdc(Path directory, Process process) implements AutoCloseable {
     static final String REALM = "QUORATE.TEST";
 
     private static final String PACKAGES = "krb5-kdc and krb5-admin-server";
-
-    private final Path directory;
-    private final Process process;
-
-    private Kdc(Path directory, Process process) {
-        this.directory = directory;
-        this.process = process;
-    }
 
     static Kdc start(Path directory) throws IOException {
         Files.createDirectories(directory);
@@ -51,9 +43,7 @@ final class Kdc implements AutoCloseable {
                     max_life = 1h
                   }
                 """.formatted(REALM, port, directory));
-        String _ = tool(directory, "/usr/sbin/kdb5_util", "create", "-s", "-P", "master")
-                .run()
-                .succeeded();
+        run(directory, "/usr/sbin/kdb5_util", "create", "-s", "-P", "master");
         Process process = tool(directory, "/usr/sbin/krb5kdc", "-n").startWithLog(directory.resolve("kdc.log"));
         Eventually.holds("the KDC listens", () -> {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -61,6 +51,10 @@ final class Kdc implements AutoCloseable {
             }
         });
         return new Kdc(directory, process);
+    }
+
+    private static void run(Path directory, String... words) {
+        tool(directory, words).run().succeeded();
     }
 
     private static Command tool(Path directory, String... words) {
@@ -83,12 +77,8 @@ final class Kdc implements AutoCloseable {
     /// @param name without the realm
     Path keyOf(String name) {
         Path keys = directory.resolve(name.replace('/', '-') + ".keytab");
-        String _ = tool(directory, "/usr/sbin/kadmin.local", "addprinc", "-randkey", name)
-                .run()
-                .succeeded();
-        String _ = tool(directory, "/usr/sbin/kadmin.local", "ktadd", "-k", keys.toString(), name)
-                .run()
-                .succeeded();
+        run(directory, "/usr/sbin/kadmin.local", "addprinc", "-randkey", name);
+        run(directory, "/usr/sbin/kadmin.local", "ktadd", "-k", keys.toString(), name);
         return keys;
     }
 

@@ -176,23 +176,23 @@ final class KeyStoresTest {
     void anEdwardsKeyIsRead() throws Exception {
         X509Bundle owner =
                 authority.issue("CN=server", builder -> builder.algorithm(CertificateBuilder.Algorithm.ed25519));
-        Path _ = serve("all.pem", pem(owner));
-
+        serve("all.pem", pem(owner));
         assertShows(owner);
     }
 
+    /// A password may be empty, a JKS trust store needs none, and the protocol need not be an enabled version.
     @ParameterizedTest
-    @ValueSource(strings = {"", "ssl.keyStore.password=\nssl.trustStore.password="})
-    void aPkcs12StoreMayHaveAnEmptyPassword(String lines) throws Exception {
-        Path _ = serve("all.p12", Stores.binary("PKCS12", "", authority, own), lines);
-
-        assertShows(own);
-    }
-
-    @Test
-    void aJksTrustStoreNeedsNoPassword() throws Exception {
-        Path _ = serve("all.jks", Stores.binary("JKS", "sesame", authority, own), WITH_PASSWORD);
-
+    @CsvSource({
+        "PKCS12, all.p12, '', ''",
+        "PKCS12, all.p12, '', ssl.keyStore.password= ssl.trustStore.password=",
+        "JKS, all.jks, sesame, ssl.keyStore.password=sesame",
+        "JKS, all.jks, '', ssl.protocol=TLS",
+        "JKS, all.jks, '', ssl.protocol=SSL",
+        "JKS, all.jks, '', ssl.protocol=tlsv1.2",
+        "JKS, all.jks, '', ssl.protocol=TLSv1.1"
+    })
+    void unusualSettingsAreAccepted(String type, String name, String password, String lines) throws Exception {
+        serve(name, Stores.binary(type, password, authority, own), lines.split(" "));
         assertShows(own);
     }
 
@@ -200,17 +200,7 @@ final class KeyStoresTest {
     @ValueSource(booleans = {true, false})
     void ofTwoKeysTheOneWithAValidCertificateIsShown(boolean validFirst) throws Exception {
         X509Bundle expired = authority.issueExpired("CN=server");
-        byte[] store = Stores.binary("JKS", "", authority, validFirst ? own : expired, validFirst ? expired : own);
-        Path _ = serve("all.jks", store);
-
-        assertShows(own);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"TLS", "SSL", "tlsv1.2", "TLSv1.1"})
-    void theProtocolNeedNotBeAnEnabledVersion(String protocol) throws Exception {
-        Path _ = serve("all.jks", Stores.binary("JKS", "", authority, own), "ssl.protocol=" + protocol);
-
+        serve("all.jks", Stores.binary("JKS", "", authority, validFirst ? own : expired, validFirst ? expired : own));
         assertShows(own);
     }
 

@@ -7,9 +7,12 @@ import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
+import io.quorate.runtime.Server;
+import io.quorate.runtime.configuration.ConfigReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,39 +30,31 @@ final class StatusOverTlsTest {
     @Test
     void aServerWithATlsPortAloneSaysItsMode() throws Exception {
         Path directory = testbed.directory();
-        var authority = new Authority("authority");
-        Path trusted = authority.publish(directory.resolve("trusted.pem"));
-        Path own = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
-        Path key = Authority.write(authority.issue("CN=operator"), directory.resolve("operator.p12"));
-        int port = Ports.reserve();
-        Files.write(
+        TlsFiles tls = TlsFiles.in(directory);
+        Path trusted = tls.trustStore();
+        Path key = Authority.write(tls.authority().issue("CN=operator"), directory.resolve("operator.p12"));
+        Path config = Files.write(
                 directory.resolve("zoo.cfg"),
                 List.of(
                         "dataDir=" + directory.resolve("data"),
-                        "secureClientPort=" + port,
-                        "ssl.keyStore.location=" + own,
+                        "secureClientPort=" + Ports.reserve(),
+                        "secureClientPortAddress=127.0.0.1",
+                        "ssl.keyStore.location=" + tls.keyStore(),
                         "ssl.trustStore.location=" + trusted,
                         "admin.enableServer=false"));
-        Process server = zkServer("start-foreground").startWithLog(directory.resolve("server.log"));
-        try {
-            var client = new TlsClient(authority.issue("CN=client"), authority);
-            Eventually.holds(
-                    "the server serves", () -> client.send("srvr", port).text().contains("Mode: "));
-            Command status = zkServer("status")
-                    .with(
-                            "CLIENT_JVMFLAGS",
-                            "-Dzookeeper.ssl.trustStore.location=" + trusted + " -Dzookeeper.ssl.keyStore.location="
-                                    + key + " -Dzookeeper.ssl.keyStore.password=" + Authority.PASSWORD);
-            Eventually.holds("status shows the mode", () -> status.run().out().contains("Mode: standalone\n"));
+        testbed.closing(Server.start(ConfigReader.read(List.of(config.toString()), new Properties()), _ -> {}));
 
-            Outcome unknown = zkServer("status").run();
-            assertThat(unknown.exitCode()).isEqualTo(1);
-            assertThat(unknown.out())
-                    .contains("certificate is not trusted", "CLIENT_JVMFLAGS", "Error contacting service.")
-                    .doesNotContain("not running");
-        } finally {
-            server.destroy();
-            int _ = server.waitFor();
-        }
+        Command status = zkServer("status")
+                .with(
+                        "CLIENT_JVMFLAGS",
+                        "-Dzookeeper.ssl.trustStore.location=" + trusted + " -Dzookeeper.ssl.keyStore.location=" + key
+                                + " -Dzookeeper.ssl.keyStore.password=" + Authority.PASSWORD);
+        Eventually.holds("status shows the mode", () -> status.run().out().contains("Mode: standalone\n"));
+
+        Outcome unknown = zkServer("status").run();
+        assertThat(unknown.exitCode()).isEqualTo(1);
+        assertThat(unknown.out())
+                .contains("certificate is not trusted", "CLIENT_JVMFLAGS", "Error contacting service.")
+                .doesNotContain("not running");
     }
 }

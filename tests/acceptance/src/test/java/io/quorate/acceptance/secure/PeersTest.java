@@ -7,6 +7,7 @@ import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// TLS between servers, also in mixed ensembles.
-final class PeerTlsTest {
+/// TLS and SASL between servers. `CompatibilityTest` has each of them alone in mixed ensembles, in the long check.
+final class PeersTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
@@ -28,11 +29,11 @@ final class PeerTlsTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void eitherLeadsTheOther(Flavor leader) throws Exception {
-        Flavor follower = leader.other();
         Map<String, String> settings = new HashMap<>(ownCertificateForConnecting());
         settings.put("sslQuorum", "true");
-        Agreement.assertWritesReachAll(
-                ensemble(List.of(follower, leader, follower), settings).startLedBy(2));
+        settings.putAll(QuorumSasl.REQUIRED);
+        Ensemble ensemble = QuorumSasl.configure(ensemble(List.of(leader.other(), leader, QUORATE), settings));
+        Agreement.assertWritesReachAll(ensemble.startLedBy(2));
     }
 
     /// A client certificate from an authority that only the accepting side trusts.
@@ -47,21 +48,36 @@ final class PeerTlsTest {
                 "ssl.quorum.server.trustStore.location", trusted.toString());
     }
 
-    /// A rolling upgrade to TLS: first all servers accept it, then all use it, then all require it.
+    /// As in ZooKeeper's guide: first all servers accept both, then all use them, then all require them.
     @Test
-    void tlsIsEnabledByRollingRestarts() throws Exception {
-        Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of("portUnification", "true"))
-                .start();
-        for (String next : List.of("sslQuorum=true", "portUnification=false")) {
-            ensemble.restartEachWith(next);
-        }
+    void bothAreEnabledByRollingRestarts() throws Exception {
+        Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of());
+        QuorumSasl.configure(ensemble).start();
+        ensemble.restartEachWith("portUnification=true\nquorum.auth.enableSasl=true");
+        ensemble.restartEachWith("sslQuorum=true\nquorum.auth.learnerRequireSasl=true");
+        ensemble.restartEachWith("portUnification=false\nquorum.auth.serverRequireSasl=true");
         Agreement.assertWritesReachAll(ensemble);
     }
 
     @Test
+    void aServerWithAWrongPasswordCannotJoin() throws Exception {
+        Ensemble ensemble = QuorumSasl.configure(testbed.ensemble(3, QUORATE, QuorumSasl.REQUIRED));
+        ensemble.member(1).configure("quorum.auth.learner.saslLoginContext=Stranger");
+        ensemble.member(2).start();
+        ensemble.member(3).start();
+        ensemble.awaitServing();
+        ensemble.member(1).start();
+        // The text is the JDK's.
+        Eventually.holds(
+                "the leader rejects the password",
+                () -> ensemble.leader().logLines().stream().anyMatch(line -> line.contains("Mismatched response")));
+        assertThat(ensemble.member(1).mode()).isEmpty();
+    }
+
+    @Test
     void aBackupIsReadWithTheKeysOfTheServers() throws Exception {
-        Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of("sslQuorum", "true"))
-                .start();
+        Ensemble ensemble =
+                ensemble(List.of(QUORATE, QUORATE), Map.of("sslQuorum", "true")).start();
 
         Path backup = testbed.directory().resolve("backup");
         assertThat(testbed.quorate(

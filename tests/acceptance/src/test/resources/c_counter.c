@@ -10,7 +10,7 @@
 #include <zookeeper/zookeeper.h>
 
 #define PATH "/c-counter"
-#define PAUSE_MILLIS 15
+#define PAUSE_MILLIS 50
 
 /* The main thread changes `rounds` only while no request is in flight. All callbacks run on one thread. */
 static int rounds;

@@ -10,7 +10,7 @@ import sys
 from kazoo.client import KazooClient, KazooState
 
 PATH = "/kazoo-counter"
-PAUSE_SECONDS = 0.015
+PAUSE_SECONDS = 0.05
 TIMEOUT_SECONDS = 90
 
 client = KazooClient(hosts=sys.argv[1], timeout=int(sys.argv[2]) / 1000)

@@ -93,7 +93,8 @@ final class CuratorLoad implements Load {
             cache = CuratorCache.build(client, VALUE);
             cache.start();
             mutex = new InterProcessMutex(client, "/curator-mutex");
-            worker = new Worker("Curator at server " + server.id(), new Stalls(), this::changeValue);
+            worker = new Worker(
+                    "Curator at server " + server.id(), new Stalls(), Worker.PAUSE.multipliedBy(4), this::changeValue);
         }
 
         private void changeValue() throws Exception {

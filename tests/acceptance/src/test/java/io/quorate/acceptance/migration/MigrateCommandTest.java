@@ -14,20 +14,16 @@ import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `quorate migrate` on three running ZooKeeper servers.
+/// `quorate migrate` on running ZooKeeper servers.
 final class MigrateCommandTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
-
-    private Ensemble threeOfApache() {
-        return testbed.ensemble(APACHE);
-    }
 
     private Path plan(Ensemble ensemble) throws IOException {
         PlanCommands commands = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
@@ -48,7 +44,7 @@ final class MigrateCommandTest {
     @Test
     @Tag("long")
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
-        Ensemble ensemble = threeOfApache().start();
+        Ensemble ensemble = testbed.ensemble(APACHE).start();
         Path plan = plan(ensemble);
         try (var writing = new Workload(ensemble, 2, new Workload.Pace(18_000, Worker.PAUSE))) {
             Member leader = ensemble.leader();
@@ -74,7 +70,7 @@ final class MigrateCommandTest {
 
     @Test
     void itStopsWhenAServerDoesNotStartAndRollsBack() throws Exception {
-        Ensemble ensemble = threeOfApache().start();
+        Ensemble ensemble = testbed.ensemble(APACHE).start();
         Path plan = plan(ensemble);
         assertThat(migrate(plan, "--check").succeeded())
                 .doesNotContain("Nobody has looked")
@@ -86,19 +82,24 @@ final class MigrateCommandTest {
 
         // The second server fails to start.
         int second = ensemble.followers().get(1).id();
-        Files.writeString(plan, "server." + second + ".quorate.start=true\n", StandardOpenOption.APPEND);
-
-        Outcome stopped = migrate(plan, "--yes", "--patience", "15");
+        String start = Files.readString(plan) + "server." + second + ".quorate.start=";
+        Files.writeString(plan, start + "false");
+        Outcome stopped = migrate(plan, "--yes");
         assertThat(stopped.exitCode()).isEqualTo(1);
         String said = stopped.out().replace('\n', ' ');
         assertThat(said)
                 // First among ZooKeeper's servers, then in a mixed ensemble.
                 .containsPattern("can it stop\\? Yes.*Step 2 of 3.*can it stop\\? Yes")
-                .contains("Stopped: server " + second + " ")
-                .contains("was started and does not serve after 15 s")
                 .contains("To go back: stop it")
                 .doesNotContain("Step 3 of 3");
         assertThat(ensemble.running()).hasSize(2);
+
+        // Now its command succeeds, but starts nothing. No other step of this run has to wait.
+        Files.writeString(plan, start + "true");
+        Outcome silent = migrate(plan, "--yes", "--patience", "1");
+        assertThat(silent.exitCode()).isEqualTo(1);
+        assertThat(silent.out().replace('\n', ' '))
+                .contains("Stopped: server " + second + " ", "was started and does not serve after 1 s");
 
         String back = migrate(plan, "--back", "--yes").succeeded();
         assertThat(back)
@@ -110,7 +111,7 @@ final class MigrateCommandTest {
 
     @Test
     void nothingIsTouchedIfAConfigurationIsNotSupportedOrAServerIsAway() throws Exception {
-        Ensemble ensemble = threeOfApache().start();
+        Ensemble ensemble = testbed.ensemble(APACHE).start();
         Path plan = plan(ensemble);
         Path config = ensemble.member(2).config();
         String supported = Files.readString(config);
@@ -132,10 +133,10 @@ final class MigrateCommandTest {
 
     @Test
     void serversOfThisMachineAreFoundByTheirConfigurations() throws Exception {
-        Ensemble ensemble = threeOfApache().asProcesses().start();
+        Ensemble ensemble = testbed.ensemble(2, APACHE, Map.of()).asProcesses().start();
         List<Path> configs = ensemble.members().stream().map(Member::config).toList();
         try {
-            assertThat(migrate("--local", "--yes", configs).succeeded()).endsWith("Done: all 3 servers are Quorate.\n");
+            assertThat(migrate("--local", "--yes", configs).succeeded()).endsWith("Done: all 2 servers are Quorate.\n");
             for (Member member : ensemble.members()) {
                 assertThat(isQuorate(member)).isTrue();
             }

@@ -58,12 +58,10 @@ final class CompatibilityTest {
         assertThatThePageIsRight();
     }
 
-    /// Each older release needs five processes.
+    /// `ApacheFilesTest` has the other kinds of snapshots, without servers.
     @Test
     void directoriesAreReadAsThePageSays() throws Exception {
-        DirectoryHandover.ALL.stream()
-                .filter(handover -> handover.other() == Flavor.APACHE)
-                .forEach(this::checkDirectory);
+        List.of(DirectoryHandover.AFTER_CRASH, DirectoryHandover.TORN_LOG).forEach(this::checkDirectory);
         assertThatThePageIsRight();
     }
 
@@ -140,7 +138,7 @@ final class CompatibilityTest {
 
     private void checkDirectory(DirectoryHandover handover) {
         Ensemble alone = testbed.ensemble(List.of(handover.other()), handover.settings());
-        if (handover.name().equals(DirectoryHandover.AFTER_CRASH)) {
+        if (handover.equals(DirectoryHandover.AFTER_CRASH)) {
             alone.asProcesses();
         }
         check(new Feature(handover.name(), handover::from), Column.FROM_APACHE, alone);

@@ -39,11 +39,14 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
 
     private static final Map<String, String> ONE_LOG = Map.of("preAllocSize", "64");
 
-    static final String AFTER_CRASH = "logs and snapshots after `kill -9`";
+    static final DirectoryHandover AFTER_CRASH =
+            new DirectoryHandover("logs and snapshots after `kill -9`", APACHE, MANY_FILES, Damage.NONE);
+    static final DirectoryHandover TORN_LOG =
+            new DirectoryHandover("a log with an incomplete last record", APACHE, ONE_LOG, Damage.TORN_TAIL);
 
     static final List<DirectoryHandover> ALL = List.of(
-            new DirectoryHandover(AFTER_CRASH, APACHE, MANY_FILES, Damage.NONE),
-            new DirectoryHandover("a log with an incomplete last record", APACHE, ONE_LOG, Damage.TORN_TAIL),
+            AFTER_CRASH,
+            TORN_LOG,
             new DirectoryHandover(
                     "a log without a snapshot, `snapshot.trust.empty`", APACHE, trusting(), Damage.NO_SNAPSHOT),
             new DirectoryHandover("snapshots compressed by gzip", APACHE, compressed("gz"), Damage.NONE),

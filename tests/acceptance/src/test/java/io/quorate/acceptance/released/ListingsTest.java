@@ -146,6 +146,15 @@ final class ListingsTest {
         }
     }
 
+    @Test
+    void eachRecordedReleaseHasItsCommit() throws IOException {
+        assertThat(ReleaseBuild.all())
+                .as("the lines `VERSION COMMIT` in src/released/commits, the newest last")
+                .allMatch(release -> release.commit().matches("\\p{XDigit}{40}"))
+                .map(ReleaseBuild::version)
+                .isEqualTo(Release.all().stream().map(Release::toString).toList());
+    }
+
     private static List<String> recorded(Release release) throws IOException {
         List<String> lines = new ArrayList<>();
         release.lines("api.txt").forEach(line -> lines.add(line.split(" \\| ", 2)[0]));

@@ -7,11 +7,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// A certificate authority for tests.
 public final class Authority {
     static final String PASSWORD = "sesame";
+
+    static {
+        // The usual 10,000 rounds for each use of a PKCS12 password would take most of a test's CPU time.
+        for (String use : List.of("keyPbe", "certPbe", "mac")) {
+            System.setProperty("keystore.pkcs12." + use + "IterationCount", "1");
+        }
+    }
 
     private final X509Bundle root;
 

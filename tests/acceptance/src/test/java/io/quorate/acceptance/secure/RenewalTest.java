@@ -56,9 +56,7 @@ final class RenewalTest {
         leader.stop();
         leader.start();
         ensemble.awaitServing();
-        try (StockClient client = StockClient.connect(ensemble.member(1))) {
-            assertThat(client.create("/renewed")).isEqualTo("/renewed");
-        }
+        StockClient.createThrough(ensemble.member(1), "/renewed");
     }
 
     private static Map<String, String> settings(Path store, Path password) {
@@ -92,8 +90,9 @@ final class RenewalTest {
     }
 
     private static void assertEachShows(List<Integer> ports, Authority authority, X509Bundle owner) throws Exception {
+        var client = new TlsClient(authority.issue("CN=client"), authority);
         for (int port : ports) {
-            assertThat(new TlsClient(authority.issue("CN=client"), authority).certificateAt(port))
+            assertThat(client.certificateAt(port))
                     .as("port %d of %s", port, ports)
                     .isEqualTo(owner.getCertificate());
         }

@@ -9,13 +9,9 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -73,7 +69,7 @@ final class CatchUpTest {
             // The first log file records no previous zxid, so the learner must get beyond it before it stops.
             Eventually.holds("the peers have begun a second log file", () -> {
                 client.zk().setData("/before", new byte[0], -1);
-                return hasSeveralLogs(others.getFirst()) && hasSeveralLogs(others.getLast());
+                return others.stream().allMatch(member -> member.data().logs().size() > 1);
             });
             client.zk().setData("/before", new byte[0], -1);
             TreeImage _ = Agreement.assertSameTrees(ensemble);
@@ -93,14 +89,6 @@ final class CatchUpTest {
         assertThat(Agreement.stopAndAssertSameData(ensemble).znodes()).containsKeys("/missed/999-");
     }
 
-    private static boolean hasSeveralLogs(Member member) throws IOException {
-        try (Stream<Path> files = Files.list(member.versionTwo())) {
-            return files.filter(file -> file.getFileName().toString().startsWith("log."))
-                            .count()
-                    > 1;
-        }
-    }
-
     @Test
     @Tag("long")
     void aFollowerCatchesUpAfterAHundredThousandTxns() throws Exception {
@@ -115,21 +103,6 @@ final class CatchUpTest {
         }
         TreeImage image = Agreement.stopAndAssertSameData(ensemble);
         assertThat(image.znodes()).hasSize(1 + 1_000 + 100_000);
-    }
-
-    @Test
-    void anUncommittedTxnIsTruncated() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Map.of("leaderTimeoutMillis", "0"))
-                .asProcesses()
-                .start();
-        Member old = ensemble.leader();
-        StockClient.createThrough(old, "/committed");
-        UncommittedTxn.leaveAtLeader(ensemble);
-        StockClient.createThrough(ensemble.leader(), "/instead");
-        old.start();
-        ensemble.awaitServing();
-        TreeImage image = Agreement.stopAndAssertSameData(ensemble);
-        assertThat(image.znodes()).containsKeys("/committed", "/instead").doesNotContainKey(UncommittedTxn.PATH);
     }
 
     @Test

@@ -25,23 +25,14 @@ final class CrashTest {
     }
 
     @Test
-    void nothingAcknowledgedIsLostWhenServersAreKilledAgainAndAgain() throws Exception {
-        storm(Victim.values().length);
-    }
-
-    @Test
     void nothingAcknowledgedIsLostInALongStorm() throws Exception {
-        storm(100);
-    }
-
-    private void storm(int rounds) throws Exception {
         // A small snapCount, so that the crashes also meet snapshots and log rolls.
         Ensemble ensemble = testbed.ensemble(3, Map.of("snapCount", "300", "preAllocSize", "64"))
                 .asProcesses()
                 .start();
         var workload = testbed.closing(new Workload(ensemble, 3, Workload.UNTHROTTLED));
         workload.awaitProgress();
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < 100; round++) {
             kill(ensemble, Victim.values()[round % Victim.values().length], workload);
             workload.awaitProgress();
         }

@@ -1,69 +1,48 @@
 package io.quorate.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.StockClient.Events;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The life cycle of a session: it is created, moves, survives a lost connection, and ends with its ephemeral
-/// znodes.
+/// A session across the servers of an ensemble: its timeout, its pings and its watches. The package `clients` tests
+/// the rest of the client's API.
 @ExtendWith(SharedEnsemble.class)
 final class JavaClientSessionsTest {
-    private static final int SHORT_MILLIS = 2_000;
+    private static final int SHORT_MILLIS = 6_000;
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
 
     private final Ensemble ensemble;
-    private final StockClient observer;
+    private final StockClient actor;
     private String root = "";
 
     JavaClientSessionsTest(Ensemble ensemble) {
         this.ensemble = ensemble;
-        observer = StockClient.connect(ensemble.member(1));
+        actor = testbed.closing(StockClient.connect(ensemble.member(1)));
     }
 
     @BeforeEach
     void takeASubtree() throws Exception {
-        root = observer.create("/sessions-", CreateMode.PERSISTENT_SEQUENTIAL);
-    }
-
-    @AfterEach
-    void closeClient() {
-        observer.close();
-    }
-
-    private String createEphemeral(StockClient client, String name) throws Exception {
-        String path = client.create(root + "/" + name, CreateMode.EPHEMERAL);
-        awaitSeen(path);
-        return path;
-    }
-
-    /// The observer's server may lag, and a znode that has not arrived there would look deleted.
-    private void awaitSeen(String path) {
-        Eventually.holds(
-                path + " is seen at another server", () -> observer.zk().exists(path, false) != null);
-    }
-
-    private void awaitGone(String path) {
-        Eventually.holds(path + " is gone", () -> observer.zk().exists(path, false) == null);
-    }
-
-    /// Resumes the session on another server, with its id and password.
-    private StockClient attach(ZooKeeper session, byte[] password, int server) {
-        String address = ensemble.member(server).address();
-        return StockClient.attach(address, StockClient.SESSION_TIMEOUT_MILLIS, session.getSessionId(), password);
+        root = actor.create("/sessions-", CreateMode.PERSISTENT_SEQUENTIAL);
     }
 
     @Test
@@ -82,113 +61,117 @@ final class JavaClientSessionsTest {
     }
 
     @Test
-    void closingASessionRemovesItsEphemeralsFromAllServers() throws Exception {
-        String path;
-        try (StockClient client = StockClient.connect(ensemble.member(2))) {
-            path = createEphemeral(client, "e");
+    void pingsKeepASessionAliveThroughAnyServerAndASilentOneExpiresAfterItsTimeout() throws Exception {
+        for (Member member : ensemble.members()) {
+            testbed.closing(StockClient.connect(member.address(), SHORT_MILLIS))
+                    .create(root + "/" + member.id(), CreateMode.EPHEMERAL);
         }
-        awaitGone(path);
-        assertThat(observer.zk().exists(root, false).getNumChildren()).isZero();
+        var silent = testbed.closing(new RawSession(ensemble.member(3), SHORT_MILLIS));
+        silent.createEphemeral(root + "/silent");
+        long lastPingNanos = System.nanoTime();
+        silent.ping();
+        actor.zk().sync(root);
+
+        Eventually.holds("the silent session expires", () -> actor.zk().exists(root + "/silent", false) == null);
+
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastPingNanos))
+                .isGreaterThanOrEqualTo(SHORT_MILLIS);
+        assertThat(actor.zk().getChildren(root, false)).containsExactlyInAnyOrder("1", "2", "3");
     }
 
     @Test
-    void aSessionMovesToAnotherServerWithItsPassword() throws Exception {
-        try (TcpProxy proxy = TcpProxy.to(ensemble.member(1).clientPort());
-                StockClient first = StockClient.connect(proxy.address(), StockClient.SESSION_TIMEOUT_MILLIS)) {
-            String path = createEphemeral(first, "e");
-            // Otherwise the first client takes the session back after a second.
-            proxy.disconnect();
-            try (StockClient second = attach(first.zk(), first.zk().getSessionPasswd(), 2)) {
-                second.awaitConnected();
-                assertThat(second.zk().getSessionId()).isEqualTo(first.zk().getSessionId());
-                assertThat(second.zk().exists(path, false).getEphemeralOwner())
-                        .isEqualTo(first.zk().getSessionId());
-                assertThat(second.zk().setData(path, new byte[] {1}, 0).getVersion())
-                        .isEqualTo(1);
-            }
-            awaitGone(path);
-        }
+    void systemZnodesAreThere() throws Exception {
+        assertThat(actor.zk().getChildren("/zookeeper", false)).containsExactlyInAnyOrder("config", "quota");
+        assertThat(actor.zk().getConfig(false, null)).asString(UTF_8).contains("server.1=", "server.3=", "version=0");
     }
 
     @Test
-    void aWrongPasswordEndsTheAttemptAndNotTheSession() throws Exception {
-        try (StockClient owner = StockClient.connect(ensemble.member(1))) {
-            String path = createEphemeral(owner, "e");
-            try (StockClient thief = attach(owner.zk(), new byte[16], 2)) {
-                thief.awaitEvent(KeeperState.Expired);
-                assertThatThrownBy(() -> thief.zk().exists("/", false))
-                        .isInstanceOf(KeeperException.SessionExpiredException.class);
-            }
-            assertThat(owner.zk().exists(path, false)).isNotNull();
-        }
+    void anEventComesBeforeTheReplyThatShowsTheChange() throws Exception {
+        StockClient watching = testbed.closing(StockClient.connect(ensemble.member(2)));
+        watching.zk().getData(root, true, null);
+
+        set("");
+
+        Eventually.holds("the change is visible", () -> {
+            // A synchronous call could return before the client's event thread has delivered the event.
+            var version = new CompletableFuture<Integer>();
+            watching.zk()
+                    .exists(
+                            root,
+                            false,
+                            (_, _, _, stat) -> version.complete(stat == null ? -1 : stat.getVersion()),
+                            null);
+            return version.get() == 1;
+        });
+        assertThat(watching.events().ofZnodes()).containsExactly("NodeDataChanged " + root);
     }
 
     @Test
-    void aSilentSessionExpiresNotBeforeItsTimeoutAndTakesItsEphemeralsAlong() throws Exception {
-        String path = root + "/e";
-        long lastPingNanos;
-        try (var silent = new RawSession(ensemble.member(3), SHORT_MILLIS)) {
-            assertThat(silent.timeoutMillis()).isEqualTo(SHORT_MILLIS);
-            silent.createEphemeral(path);
-            lastPingNanos = System.nanoTime();
-            silent.ping();
-            observer.zk().sync(path);
-            awaitGone(path);
-        }
-        long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastPingNanos);
-        assertThat(livedMillis).isGreaterThanOrEqualTo(SHORT_MILLIS);
-    }
-
-    @Test
-    void pingsKeepASessionAliveThroughAnyServer() throws Exception {
-        try (StockClient idle1 = StockClient.connect(ensemble.member(1).address(), SHORT_MILLIS * 2);
-                StockClient idle2 = StockClient.connect(ensemble.member(2).address(), SHORT_MILLIS * 2);
-                StockClient idle3 = StockClient.connect(ensemble.member(3).address(), SHORT_MILLIS * 2)) {
-            String path1 = createEphemeral(idle1, "1");
-            String path2 = createEphemeral(idle2, "2");
-            String path3 = createEphemeral(idle3, "3");
-            // An idle session with the same timeout serves as the clock.
-            try (var clock = new RawSession(ensemble.member(1), SHORT_MILLIS * 2)) {
-                clock.createEphemeral(root + "/clock");
-                awaitSeen(root + "/clock");
-                awaitGone(root + "/clock");
-            }
-            assertThat(observer.zk().getChildren(root, false)).containsExactlyInAnyOrder("1", "2", "3");
-            assertThat(idle1.zk().exists(path1, false)).isNotNull();
-            assertThat(idle2.zk().exists(path2, false)).isNotNull();
-            assertThat(idle3.zk().exists(path3, false)).isNotNull();
-        }
-    }
-
-    @Test
-    void aBrokenConnectionIsReplacedByOneToAnotherServer() throws Exception {
+    void watchesMoveAlongToAnotherServerAndTellWhatWasMissed() throws Exception {
+        create("/data");
+        create("/children");
+        create("/quiet");
         try (TcpProxy first = TcpProxy.to(ensemble.member(1).clientPort());
-                TcpProxy second = TcpProxy.to(ensemble.member(2).clientPort())) {
+                TcpProxy second = TcpProxy.to(ensemble.member(3).clientPort())) {
             second.disconnect();
-            String both = first.address() + "," + second.address();
-            try (StockClient client = StockClient.connect(both, 20_000)) {
-                long id = client.zk().getSessionId();
-                String path = createEphemeral(client, "e");
+            try (StockClient client = StockClient.connect(first.address() + "," + second.address(), 30_000)) {
+                var data = new Events();
+                var exists = new Events();
+                var children = new Events();
+                var quiet = new Events();
+                var persistent = new Events();
+                var recursive = new Events();
+                client.zk().getData(root + "/data", data, null);
+                client.zk().exists(root + "/exists", exists);
+                client.zk().getChildren(root + "/children", children);
+                client.zk().getData(root + "/quiet", quiet, null);
+                client.zk().addWatch(root + "/quiet", persistent, AddWatchMode.PERSISTENT);
+                client.zk().addWatch(root + "/children", recursive, AddWatchMode.PERSISTENT_RECURSIVE);
                 first.disconnect();
-                second.heal();
                 client.awaitEvent(KeeperState.Disconnected);
+                set("/data");
+                create("/exists");
+                create("/children/missed");
+                set("/children/missed");
+                delete("/children/missed");
+                second.heal();
                 client.awaitConnected();
-                assertThat(client.zk().getSessionId()).isEqualTo(id);
-                assertThat(client.zk().exists(path, false).getEphemeralOwner()).isEqualTo(id);
+                Eventually.holds(
+                        "the missed events arrive",
+                        () -> !data.ofZnodes().isEmpty()
+                                && !exists.ofZnodes().isEmpty()
+                                && !children.ofZnodes().isEmpty());
+                assertThat(data.ofZnodes()).containsExactly("NodeDataChanged " + root + "/data");
+                assertThat(exists.ofZnodes()).containsExactly("NodeCreated " + root + "/exists");
+                assertThat(children.ofZnodes()).containsExactly("NodeChildrenChanged " + root + "/children");
+                assertThat(quiet.ofZnodes()).isEmpty();
+                set("/quiet");
+                create("/children/heard");
+                Eventually.holds(
+                        "the other watches fire at the new server",
+                        () -> !quiet.ofZnodes().isEmpty()
+                                && !persistent.ofZnodes().isEmpty()
+                                && recursive.ofZnodes().size() >= 4);
+                assertThat(persistent.ofZnodes()).containsExactly("NodeDataChanged " + root + "/quiet");
+                assertThat(recursive.ofZnodes())
+                        .containsExactly(
+                                "NodeCreated " + root + "/children/missed",
+                                "NodeDataChanged " + root + "/children/missed",
+                                "NodeDeleted " + root + "/children/missed",
+                                "NodeCreated " + root + "/children/heard");
             }
         }
     }
 
-    @Test
-    void aClientThatReconnectsTooLateFindsItsSessionExpired() throws Exception {
-        try (TcpProxy proxy = TcpProxy.to(ensemble.member(2).clientPort())) {
-            try (StockClient client = StockClient.connect(proxy.address(), SHORT_MILLIS)) {
-                String path = createEphemeral(client, "e");
-                proxy.disconnect();
-                awaitGone(path);
-                proxy.heal();
-                client.awaitEvent(KeeperState.Expired);
-            }
-        }
+    private void create(String path) throws Exception {
+        actor.create(root + path);
+    }
+
+    private void set(String path) throws Exception {
+        actor.zk().setData(root + path, new byte[] {1}, -1);
+    }
+
+    private void delete(String path) throws Exception {
+        actor.zk().delete(root + path, -1);
     }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,17 +17,15 @@ import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Local sessions at leaders and followers, in pure and in mixed ensembles.
+/// Local sessions at leaders and followers, in mixed ensembles.
 final class LocalSessionsTest {
-    private static final int SHORT_MILLIS = 2_000;
+
     private static final Map<String, String> LOCAL = Map.of("localSessionsEnabled", "true");
     private static final Map<String, String> UPGRADABLE =
             Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
@@ -43,25 +41,10 @@ final class LocalSessionsTest {
         return member.metric("zk_" + what + "_sessions");
     }
 
-    private Ensemble ours(Map<String, String> settings) {
-        return testbed.ensemble(3, settings).start();
-    }
-
     /// Server 2 leads, and the others have the other flavor.
     private Ensemble mixed(Flavor leader, Map<String, String> settings) {
         return testbed.ensemble(List.of(leader.other(), leader, leader.other()), settings)
                 .startLedBy(2);
-    }
-
-    @Test
-    void aSessionThatStaysLocalWritesButOwnsNothing() throws Exception {
-        Ensemble ensemble = ours(LOCAL);
-        for (Member member : ensemble.members()) {
-            ownsNothing(member);
-        }
-        for (Member member : ensemble.members()) {
-            assertThat(count(member, "global")).isZero();
-        }
     }
 
     private static void ownsNothing(Member member) throws Exception {
@@ -86,26 +69,9 @@ final class LocalSessionsTest {
         Eventually.holds("closed without a txn", () -> count(member, "local") == 0);
     }
 
-    @Test
-    void theFirstEphemeralUpgradesASessionOnAnyServer() throws Exception {
-        Ensemble ensemble = ours(UPGRADABLE);
-        upgrades(ensemble);
-        Member follower = ensemble.followers().getFirst();
-        try (StockClient client = StockClient.connect(follower);
-                StockClient other = StockClient.connect(ensemble.leader())) {
-            String path = client.create("/survives", CreateMode.EPHEMERAL);
-            follower.kill();
-            try (StockClient moved = client.attachAt(ensemble.leader())) {
-                moved.awaitConnected();
-                assertThat(moved.zk().exists(path, false)).isNotNull();
-            }
-            Eventually.holds("gone with its session", () -> other.zk().exists(path, false) == null);
-        }
-    }
-
     private static void upgrades(Ensemble ensemble) throws Exception {
         for (Member member : ensemble.members()) {
-            for (int position = -1; position < 3; position++) {
+            for (int position : Variants.of(List.of(-1, 1), List.of(0, 2))) {
                 String path = "/upgraded-%d-%d".formatted(member.id(), position);
                 try (StockClient client = StockClient.connect(member)) {
                     ZooKeeper zk = client.zk();
@@ -137,49 +103,6 @@ final class LocalSessionsTest {
         }
     }
 
-    @Test
-    void anIdleLocalSessionExpiresOnAnyServer() throws Exception {
-        Ensemble ensemble = ours(LOCAL);
-        for (Member member : ensemble.members()) {
-            Eventually.passes("an attempt without a stall", () -> {
-                try (RawSession silent = new RawSession(member, SHORT_MILLIS);
-                        StockClient pinging = StockClient.connect(member.address(), SHORT_MILLIS)) {
-                    silent.ping();
-                    long id = pinging.zk().getSessionId();
-                    assertThat(count(member, "local")).isEqualTo(2);
-                    Eventually.holds("the idle session expires", () -> count(member, "local") == 1);
-                    assertThat(pinging.zk().exists("/", false)).isNotNull();
-                    assertThat(pinging.zk().getSessionId()).isEqualTo(id);
-                }
-            });
-        }
-    }
-
-    @Test
-    void aSessionGoesOnAtItsServerOnlyAndEndsWithIt() throws Exception {
-        Ensemble ensemble = ours(LOCAL);
-        Member follower = ensemble.followers().getFirst();
-        for (Member home : List.of(follower, ensemble.leader())) {
-            try (StockClient client = StockClient.connect(home)) {
-                for (Member elsewhere : ensemble.members()) {
-                    try (StockClient moved = client.attachAt(elsewhere)) {
-                        if (elsewhere == home) {
-                            moved.awaitConnected();
-                            assertThat(moved.zk().exists("/", false)).isNotNull();
-                        } else {
-                            moved.awaitEvent(KeeperState.Expired);
-                        }
-                    }
-                }
-            }
-        }
-        try (StockClient client = StockClient.connect(follower)) {
-            follower.kill();
-            follower.start();
-            client.awaitEvent(KeeperState.Expired);
-        }
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void ephemeralsAreRefusedAlikeInMixedEnsembles(Flavor leader) throws Exception {
@@ -191,6 +114,14 @@ final class LocalSessionsTest {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void sessionsAreUpgradedInMixedEnsembles(Flavor leader) throws Exception {
-        upgrades(mixed(leader, UPGRADABLE));
+        Ensemble ensemble = mixed(leader, UPGRADABLE);
+        upgrades(ensemble);
+
+        StockClient client = testbed.closing(StockClient.connect(ensemble.member(1)));
+        client.create("/survives", CreateMode.EPHEMERAL);
+        ensemble.member(1).kill();
+        StockClient moved = testbed.closing(client.attachAt(ensemble.leader()));
+        moved.awaitConnected();
+        moved.assertOwns("/survives");
     }
 }

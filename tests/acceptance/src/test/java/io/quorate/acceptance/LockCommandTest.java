@@ -6,6 +6,7 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.SharedEnsemble;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +40,9 @@ final class LockCommandTest {
     void itAndLocksOfCuratorAndKazooExcludeEachOther() throws Exception {
         Path running = directory.resolve("running");
         Path end = directory.resolve("end");
-        try (Participants participants = new Participants(ensemble)) {
-            String path = participants.root() + "/lock";
-            InterProcessMutex mutex = new InterProcessMutex(participants.client(0), path);
+        try (var curator = StockClient.curator(ensemble.connectString())) {
+            String path = "/lock-command/lock";
+            InterProcessMutex mutex = new InterProcessMutex(curator, path);
             mutex.acquire();
             Process process = Archive.script(
                             "quorate",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.JavaClient;
 import io.quorate.acceptance.harness.Programs;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
@@ -15,11 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.nodes.PersistentTtlNode;
-import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -155,10 +154,8 @@ final class UnmodifiedClientsTest {
     @Test
     void curatorKeepsWhatItHasWhenAServerIsLost() throws Exception {
         var runner = runner();
-        try (CuratorFramework client = CuratorFrameworkFactory.newClient(
-                ensemble.connectString(), 20_000, 20_000, new ExponentialBackoffRetry(100, 10))) {
-            client.start();
-            try (var ttl = new PersistentTtlNode(client, "/curator-ttl", 2_000, new byte[0]);
+        try (CuratorFramework client = StockClient.curator(ensemble.connectString())) {
+            try (var ttl = new PersistentTtlNode(client, "/curator-ttl", 4_000, new byte[0]);
                     var latch = new LeaderLatch(client, "/curator-latch");
                     CuratorCache cache = CuratorCache.build(client, "/curator-cache")) {
                 ttl.start();
@@ -177,7 +174,7 @@ final class UnmodifiedClientsTest {
                                 .isPresent());
                 Eventually.stays(
                         "the znode is kept",
-                        Duration.ofSeconds(3),
+                        Duration.ofSeconds(5),
                         () -> client.checkExists().forPath("/curator-ttl") != null);
             }
             Eventually.holds(

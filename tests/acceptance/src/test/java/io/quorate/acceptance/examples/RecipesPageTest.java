@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.InteractiveProcess;
 import io.quorate.acceptance.harness.Programs;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
@@ -27,9 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
-import org.apache.curator.retry.RetryNTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -124,8 +123,7 @@ final class RecipesPageTest {
     void locksOfDifferentLibrariesMixAsThePageSays() throws Exception {
         String servers = startServer().connectString();
         Coordinator coordinator = testbed.closing(Coordinator.connect(servers));
-        var curator = testbed.closing(CuratorFrameworkFactory.newClient(servers, new RetryNTimes(10, 100)));
-        curator.start();
+        var curator = testbed.closing(StockClient.curator(servers));
         var kazoo = testbed.closing(
                 InteractiveProcess.with(Programs.inPython("kazoo_contender.py", servers), testbed.directory()));
         Map<String, Contender> contenders = Map.of(

@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
@@ -88,6 +91,14 @@ public final class StockClient implements AutoCloseable {
         var client =
                 new StockClient(watcher -> new ZooKeeperAdmin(connectString, sessionTimeoutMillis, watcher, config));
         client.awaitConnected();
+        return client;
+    }
+
+    /// A started Curator client. Does not wait for the connection.
+    public static CuratorFramework curator(String connectString) {
+        CuratorFramework client = CuratorFrameworkFactory.newClient(
+                connectString, SESSION_TIMEOUT_MILLIS, SESSION_TIMEOUT_MILLIS, new ExponentialBackoffRetry(100, 10));
+        client.start();
         return client;
     }
 

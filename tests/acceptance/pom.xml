@@ -288,8 +288,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Servers that elect, expire and restart leave two processors idle half of the time. -->
-          <forkCount>4</forkCount>
+          <!-- Tests wait for elections, expiries and restarts: each fork uses a third of a processor. -->
+          <forkCount>6</forkCount>
           <!-- Run the long storm and migration tests first. If one started last, a processor would be idle. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>

@@ -12,11 +12,9 @@ import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,7 +30,7 @@ final class AddressesTest {
     void serversAndClientsUseIpv6() throws Exception {
         Ensemble ensemble = testbed.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("clientPortAddress", "::"));
         for (Member member : ensemble.members()) {
-            setAddresses(member, ports -> "[::1]:" + ports);
+            setAddresses(member, "[::1]:$2");
         }
         ensemble.start();
         write(ensemble, "[::1]", "/six");
@@ -47,11 +45,10 @@ final class AddressesTest {
         for (Member member : ensemble.members()) {
             // ZooKeeper does not read this key from its file.
             member.setProperty("zookeeper.multiAddress.enabled", "true");
-            setAddresses(member, ports -> "127.0.0.1:" + ports + "|127.0.0.2:" + ports);
+            setAddresses(member, "127.0.0.1:$2|127.0.0.2:$2");
             String own = "server." + member.id() + "=127.0.0.1:[0-9:]*[|]";
             String text = Files.readString(member.config());
-            String _ = Files.writeString(member.config(), text.replaceFirst(own, "server." + member.id() + "="))
-                    .toString();
+            Files.writeString(member.config(), text.replaceFirst(own, "server." + member.id() + "="));
         }
         ensemble.start();
         for (int i = 0; i < 2; i++) {
@@ -65,11 +62,7 @@ final class AddressesTest {
     void hostNamesMayResolveLateAndChange() throws Exception {
         Ensemble ensemble = testbed.ensemble(QUORATE);
         for (Member member : ensemble.members()) {
-            String text = Files.readString(member.config());
-            for (Member named : ensemble.members()) {
-                text = text.replace("server." + named.id() + "=" + USUAL, "server." + named.id() + "=h" + named.id());
-            }
-            String _ = Files.writeString(member.config(), text).toString();
+            setAddresses(member, "h$1:$2");
         }
         Path names = testbed.directory().resolve("hosts");
         name(names, Map.of("h2", USUAL, "h3", USUAL));
@@ -100,17 +93,11 @@ final class AddressesTest {
 
     // ----
 
-    /// @param addresses made from `quorum port:election port`
-    private static void setAddresses(Member reader, UnaryOperator<String> addresses) throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (String line : Files.readAllLines(reader.config())) {
-            int at = line.indexOf("=" + USUAL + ":");
-            lines.add(
-                    line.startsWith("server.")
-                            ? line.substring(0, at + 1) + addresses.apply(line.substring(at + USUAL.length() + 2))
-                            : line);
-        }
-        Path _ = Files.write(reader.config(), lines);
+    /// Rewrites the `server.N` lines. In `addresses`, `$1` is the id and `$2` is `quorum port:election port`.
+    private static void setAddresses(Member reader, String addresses) throws IOException {
+        String text = Files.readString(reader.config());
+        Files.writeString(
+                reader.config(), text.replaceAll("server\\.(\\d)=" + USUAL + ":(.*)", "server.$1=" + addresses));
     }
 
     private static void replaceLeader(Ensemble ensemble) {

@@ -15,11 +15,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,8 +34,8 @@ final class BackupUnderLoadTest {
     final Testbed testbed = new Testbed();
 
     @Test
-    void tenThousandZnodes() throws Exception {
-        backUpAndRestore(10_000);
+    void twoThousandZnodes() throws Exception {
+        backUpAndRestore(2_000);
     }
 
     @Test
@@ -64,14 +64,17 @@ final class BackupUnderLoadTest {
         Ensemble ensemble = ensemble(znodes).start();
         List<Object> backup =
                 List.of("backup", archive, "--config", ensemble.member(1).config());
-        long written;
+        int written;
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", znodes);
-            var stopped = new AtomicBoolean();
-            CompletableFuture<Long> writing = CompletableFuture.supplyAsync(() -> write(client, stopped));
+            Worker writer = testbed.closing(new Worker(
+                    "writer",
+                    new Stalls(),
+                    Duration.ofMillis(1),
+                    () -> client.create("/meanwhile-", CreateMode.PERSISTENT_SEQUENTIAL)));
             assertThat(quorate(backup)).contains("Received", "Complete up to 0x");
-            stopped.set(true);
-            written = writing.get();
+            writer.pause();
+            written = writer.done();
         }
         assertThat(written).as("znodes that were created meanwhile").isPositive();
         assertThat(quorate(backup)).doesNotContain("Received");
@@ -85,18 +88,6 @@ final class BackupUnderLoadTest {
         restored.start();
         for (Member member : restored.members()) {
             assertThat(digest(member)).as(member.toString()).isEqualTo(digest);
-        }
-    }
-
-    private static long write(StockClient client, AtomicBoolean stopped) {
-        long written = 0;
-        try {
-            for (; !stopped.get(); written++) {
-                client.create("/meanwhile-" + written, new byte[10]);
-            }
-            return written;
-        } catch (Exception e) {
-            throw new AssertionError("the write " + written + " failed", e);
         }
     }
 

@@ -42,6 +42,7 @@ final class DamageTest {
     private static Ensemble ensemble;
     private static Member victim;
     private static DataFiles intact;
+    private static StockClient writer;
     private static int written;
 
     @BeforeAll
@@ -67,6 +68,7 @@ final class DamageTest {
             }
             victim.stop();
         } while (floods < MAX_FLOODS && !hasEnoughFiles(files));
+        writer = testbed.connect(ensemble.leader());
         intact = new DataFiles(testbed.directory().resolve("whole"));
         victim.data().copyTo(intact.directory());
         assertThat(hasEnoughFiles(intact))
@@ -76,17 +78,20 @@ final class DamageTest {
 
     /// Snapshots are taken at random txn counts. A short newest log means that none is imminent.
     private static boolean hasEnoughFiles(DataFiles files) {
+        // The server may reply before it has written its first log file.
+        if (files.snapshots().size() <= 2 || files.logs().size() <= 2) {
+            return false;
+        }
         int newest = DataFiles.records(files.logs().getLast()).size();
-        return files.snapshots().size() > 2 && files.logs().size() > 2 && newest >= FLOOD && newest <= 2 * FLOOD;
+        return newest >= FLOOD && newest <= 2 * FLOOD;
     }
 
     @BeforeEach
     void resetVictimAndWrite() throws Exception {
         victim.kill();
         intact.copyTo(victim.dataDirectory());
-        try (StockClient client = StockClient.connect(ensemble.running())) {
-            client.create("/later-" + written++);
-        }
+        // An earlier case may have caused an election.
+        Worker.retry(writer, () -> writer.create("/later-" + written++));
     }
 
     @ParameterizedTest

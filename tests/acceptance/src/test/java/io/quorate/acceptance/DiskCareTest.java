@@ -1,7 +1,6 @@
 package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
@@ -56,10 +55,7 @@ final class DiskCareTest {
     void aServerWritesMoreThanItsDiskHolds() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, Map.of());
         Member alone = ensemble.member(1);
-        Volume volume = Volume.mount(alone.directory().resolve("volume"), 32 * 1024);
-        assumeTrue(volume != null, "nobody may mount a file system here");
-        Path data = testbed.closing(volume).root().resolve("data");
-        alone.setDirectories(data, data);
+        Path data = testbed.volume(alone, 32 * 1024).root();
         ensemble.start();
 
         try (StockClient client = StockClient.connect(alone)) {
@@ -83,10 +79,7 @@ final class DiskCareTest {
     void aServerMakesRoomToStartOnAFullDisk() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, Map.of("snapCount", "10"));
         Member alone = ensemble.member(1);
-        Volume volume = Volume.mount(alone.directory().resolve("volume"), 32 * 1024);
-        assumeTrue(volume != null, "nobody may mount a file system here");
-        Path data = testbed.closing(volume).root().resolve("data");
-        alone.setDirectories(data, data);
+        Volume volume = testbed.volume(alone, 32 * 1024);
         ensemble.start();
         try (StockClient client = StockClient.connect(alone)) {
             client.create("/a");

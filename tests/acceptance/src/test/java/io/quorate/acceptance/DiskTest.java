@@ -1,7 +1,6 @@
 package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
@@ -9,10 +8,10 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Volume;
 import io.quorate.harness.Eventually;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,9 +24,8 @@ final class DiskTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    @Test
-    void serversWhoseDisksAreFullEndAndComeBackWithEverything() throws Exception {
-        Ensemble ensemble = testbed.ensemble(
+    private Ensemble three(String snapCount) {
+        return testbed.ensemble(
                 3,
                 Map.of(
                         "initLimit",
@@ -35,23 +33,45 @@ final class DiskTest {
                         "syncLimit",
                         "2",
                         "snapCount",
-                        "5000",
+                        snapCount,
                         "preAllocSize",
                         "64",
                         "purgeWhenDiskIsLow",
-                        "false"));
+                        "false",
+                        "admin.enableServer",
+                        "true"));
+    }
+
+    @Test
+    void aLeaderWhoseDiskIsFullEndsAndComesBackWithEverything() throws Exception {
+        Ensemble ensemble = three("5000");
+        Member leader = ensemble.member(3).asProcess();
+        Volume volume = testbed.volume(leader, VOLUME_KIB);
+        var workload = testbed.closing(new Workload(ensemble.startLedBy(3), 2));
+        workload.awaitProgress();
+
+        fillUntilItEnds(volume, leader);
+        workload.awaitProgress();
+        makeRoom(List.of(volume), ensemble, workload);
+
+        workload.pause();
+        workload.verify(Agreement.assertSameTrees(ensemble));
+    }
+
+    @Test
+    @Tag("long")
+    void serversWhoseDisksAreFullEndAndComeBackWithEverything() throws Exception {
+        Ensemble ensemble = three("5000");
         var volumes = new ArrayList<Volume>();
         for (Member member : ensemble.members()) {
-            Volume volume = volumeOf(member.asProcess());
-            member.setDirectories(volume.root().resolve("data"), volume.root().resolve("data"));
-            volumes.add(volume);
+            volumes.add(testbed.volume(member.asProcess(), VOLUME_KIB));
         }
         ensemble.start();
         var workload = testbed.closing(new Workload(ensemble, 2));
         workload.awaitProgress();
 
         Member follower = ensemble.followers().getFirst();
-        fillUntilItEnds(volumes, follower);
+        fillUntilItEnds(volumes.get(follower.id() - 1), follower);
         // While the disk is full, a restart fails with the same error.
         int before = follower.logLines().size();
         follower.start();
@@ -59,10 +79,6 @@ final class DiskTest {
             int _ = follower.awaitExit();
         }
         assertReportsFullDisk(follower, before);
-        workload.awaitProgress();
-        makeRoom(volumes, ensemble, workload);
-
-        fillUntilItEnds(volumes, ensemble.leader());
         workload.awaitProgress();
         makeRoom(volumes, ensemble, workload);
 
@@ -79,23 +95,9 @@ final class DiskTest {
     /// The txn log has free space; snapshots and epoch files have none.
     @Test
     void aFailedEpochWriteIsFatalAndAFailedSnapshotIsNot() throws Exception {
-        Ensemble ensemble = testbed.ensemble(
-                3,
-                Map.of(
-                        "initLimit",
-                        "3",
-                        "syncLimit",
-                        "2",
-                        "snapCount",
-                        "200",
-                        "preAllocSize",
-                        "64",
-                        "purgeWhenDiskIsLow",
-                        "false",
-                        "admin.enableServer",
-                        "true"));
+        Ensemble ensemble = three("200");
         Member victim = ensemble.member(1).asProcess();
-        Volume volume = volumeOf(victim);
+        Volume volume = testbed.volume(victim, VOLUME_KIB);
         victim.setDirectories(volume.root().resolve("data"), victim.directory().resolve("log"));
         ensemble.start();
         // Server 1 has the lowest id, so it does not lead.
@@ -148,15 +150,9 @@ final class DiskTest {
         workload.verify(TreeImage.through(alone));
     }
 
-    private Volume volumeOf(Member member) throws Exception {
-        Volume volume = Volume.mount(Files.createDirectories(member.directory().resolve("volume")), VOLUME_KIB);
-        assumeTrue(volume != null, "nobody may mount a file system here");
-        return testbed.closing(volume);
-    }
-
-    private static void fillUntilItEnds(List<Volume> volumes, Member member) throws Exception {
+    private static void fillUntilItEnds(Volume volume, Member member) throws Exception {
         int before = member.logLines().size();
-        volumes.get(member.id() - 1).fill();
+        volume.fill();
         int _ = member.awaitExit();
         assertReportsFullDisk(member, before);
     }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `quorate doctor` on servers of both flavors, running and dead.
 final class DoctorCommandTest {
     /// Overrides the tests' unlimited `maxClientCnxns`, which the doctor would report.
-    private static final Map<String, String> SETTINGS = Map.of("snapCount", "1000", "maxClientCnxns", "60");
+    private static final Map<String, String> SETTINGS = Map.of("snapCount", "200", "maxClientCnxns", "60");
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
@@ -40,7 +41,7 @@ final class DoctorCommandTest {
     private static Ensemble filled(Ensemble ensemble) throws Exception {
         ensemble.start();
         try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 1500);
+            Flood.create(client.zk(), "/flood", 300);
         }
         return ensemble;
     }
@@ -71,10 +72,13 @@ final class DoctorCommandTest {
     @ParameterizedTest
     @MethodSource("crashingFlavors")
     void filesAfterACrashAreHealthy(Flavor flavor) throws Exception {
-        Ensemble ensemble = filled(three(flavor).asProcesses());
-        Member leader = ensemble.leader();
+        Ensemble ensemble = three(flavor);
+        Member leader = ensemble.member(3);
+        List<Member> crashing = Variants.of(List.of(leader), ensemble.allExcept(leader));
+        crashing.forEach(Member::asProcess);
+        filled(ensemble.startLedBy(3));
         ensemble.killAll();
-        for (Member member : Variants.of(List.of(leader), ensemble.allExcept(leader))) {
+        for (Member member : crashing) {
             assertThat(doctor(member.config()).succeeded())
                     .contains("a start would find ")
                     .contains("Nothing is wrong");
@@ -82,6 +86,7 @@ final class DoctorCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aServerThatStopsAtATornHeaderStartsAfterTheRepair() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(List.of(APACHE), SETTINGS).asProcesses().start();

@@ -101,9 +101,10 @@ final class ExtensionOperationsTest {
 
     // ---- the bytes of answers
 
-    private static Reply succeeded(Reply answer) {
-        assertThat(answer.error()).isEqualTo(OK);
-        return answer;
+    private static BinaryInputArchive call(RawSession session, int type, Body body) throws IOException {
+        Reply reply = session.ask(type, body);
+        assertThat(reply.error()).isEqualTo(OK);
+        return reply.body();
     }
 
     private static List<String> names(BinaryInputArchive in) throws IOException {
@@ -143,9 +144,7 @@ final class ExtensionOperationsTest {
     }
 
     private static byte[] flags(RawSession session) throws IOException {
-        return succeeded(session.ask(OpCode.getData, watchable("/keeper/feature_flags")))
-                .body()
-                .readBuffer("");
+        return call(session, OpCode.getData, watchable("/keeper/feature_flags")).readBuffer("");
     }
 
     // ---- three servers of ours
@@ -166,62 +165,59 @@ final class ExtensionOperationsTest {
     private static void everyOperation(RawSession session, StockClient stock, String top) throws Exception {
         assertThat(flags(session)).containsExactly(0b1111_1111, 0b1111_0110);
         for (String path : List.of(top, top + "/a", top + "/a/x", top + "/a")) {
-            assertThat(succeeded(session.ask(CREATE_IF_NOT_EXISTS, creation(path, 0)))
-                            .body()
-                            .readString(""))
+            assertThat(call(session, CREATE_IF_NOT_EXISTS, creation(path, 0)).readString(""))
                     .isEqualTo(path);
         }
-        succeeded(session.ask(CREATE_IF_NOT_EXISTS, creation(top + "/e", 1)));
+        call(session, CREATE_IF_NOT_EXISTS, creation(top + "/e", 1));
         Stat stat = stock.zk().exists(top, false);
         assertThat(stat.getNumChildren()).isEqualTo(2);
 
-        Reply ephemerals = succeeded(session.ask(FILTERED_LIST, list(top, 2)));
-        assertThat(names(ephemerals.body())).containsExactly("e");
-        assertThat(stat(ephemerals.body())).isEqualTo(stat);
-        Reply full = succeeded(session.ask(LIST_WITH_STATS_AND_DATA, list(top, 1, true, true)));
-        assertThat(names(full.body())).containsExactly("a");
-        assertThat(stat(full.body())).isEqualTo(stat);
-        assertThat(full.body().readInt("")).isEqualTo(1);
-        assertThat(stat(full.body())).isEqualTo(stock.zk().exists(top + "/a", false));
-        assertThat(full.body().readInt("")).isEqualTo(1);
-        assertThat(full.body().readBuffer("")).containsExactly(7);
-        assertThat(names(succeeded(session.ask(LIST_RECURSIVE, pathAnd(top, 2))).body()))
-                .containsExactly(top + "/a", top + "/e");
+        BinaryInputArchive ephemerals = call(session, FILTERED_LIST, list(top, 2));
+        assertThat(names(ephemerals)).containsExactly("e");
+        assertThat(stat(ephemerals)).isEqualTo(stat);
+        BinaryInputArchive full = call(session, LIST_WITH_STATS_AND_DATA, list(top, 1, true, true));
+        assertThat(names(full)).containsExactly("a");
+        assertThat(stat(full)).isEqualTo(stat);
+        assertThat(full.readInt("")).isEqualTo(1);
+        assertThat(stat(full)).isEqualTo(stock.zk().exists(top + "/a", false));
+        assertThat(full.readInt("")).isEqualTo(1);
+        assertThat(full.readBuffer("")).containsExactly(7);
+        assertThat(names(call(session, LIST_RECURSIVE, pathAnd(top, 2)))).containsExactly(top + "/a", top + "/e");
 
         assertThat(session.ask(CHECK_NOT_EXISTS, pathAnd(top, -1)).error()).isEqualTo(Code.NODEEXISTS.intValue());
-        succeeded(session.ask(CHECK_NOT_EXISTS, pathAnd(top + "/b", -1)));
-        succeeded(session.ask(CHECK_STAT, stat(top, 0, stat)));
+        call(session, CHECK_NOT_EXISTS, pathAnd(top + "/b", -1));
+        call(session, CHECK_STAT, stat(top, 0, stat));
         assertThat(session.ask(CHECK_STAT, stat(top + "/a", 0, stat)).error()).isEqualTo(Code.BADVERSION.intValue());
-        succeeded(session.ask(TRY_REMOVE, pathAnd(top, -1)));
-        succeeded(session.ask(TRY_REMOVE, pathAnd(top + "/e", 0)));
+        call(session, TRY_REMOVE, pathAnd(top, -1));
+        call(session, TRY_REMOVE, pathAnd(top + "/e", 0));
         assertThat(session.ask(REMOVE_RECURSIVE, pathAnd(top, 2)).error()).isEqualTo(Code.NOTEMPTY.intValue());
 
-        assertThat(results(succeeded(session.ask(
-                                OpCode.multi,
-                                multi(
-                                        new Part(CREATE_IF_NOT_EXISTS, creation(top, 0)),
-                                        new Part(REMOVE_RECURSIVE, pathAnd(top, -1)),
-                                        new Part(CHECK_NOT_EXISTS, pathAnd(top, -1)),
-                                        new Part(CREATE_IF_NOT_EXISTS, creation(top, 0)),
-                                        new Part(TRY_REMOVE, pathAnd(top + "/a", 5)))))
-                        .body()))
+        assertThat(results(call(
+                        session,
+                        OpCode.multi,
+                        multi(
+                                new Part(CREATE_IF_NOT_EXISTS, creation(top, 0)),
+                                new Part(REMOVE_RECURSIVE, pathAnd(top, -1)),
+                                new Part(CHECK_NOT_EXISTS, pathAnd(top, -1)),
+                                new Part(CREATE_IF_NOT_EXISTS, creation(top, 0)),
+                                new Part(TRY_REMOVE, pathAnd(top + "/a", 5))))))
                 .containsExactly("502:0 " + top, "503:0", "501:0", "502:0 " + top, "505:0");
-        assertThat(results(succeeded(session.ask(
-                                OpCode.multi,
-                                multi(
-                                        new Part(REMOVE_RECURSIVE, pathAnd(top, -1)),
-                                        new Part(CHECK_NOT_EXISTS, pathAnd("/zookeeper", -1)))))
-                        .body()))
+        assertThat(results(call(
+                        session,
+                        OpCode.multi,
+                        multi(
+                                new Part(REMOVE_RECURSIVE, pathAnd(top, -1)),
+                                new Part(CHECK_NOT_EXISTS, pathAnd("/zookeeper", -1))))))
                 .containsExactly("-1:0", "-1:" + Code.NODEEXISTS.intValue());
         assertThat(stock.zk().getChildren(top, false)).isEmpty();
-        BinaryInputArchive reads = succeeded(session.ask(
-                        OpCode.multiRead,
-                        multi(
-                                new Part(OpCode.exists, watchable(top + "/missing")),
-                                new Part(FILTERED_LIST, list(top, 0)),
-                                new Part(LIST_RECURSIVE, pathAnd("/zookeeper", 1)),
-                                new Part(OpCode.getData, watchable(top + "/missing")))))
-                .body();
+        BinaryInputArchive reads = call(
+                session,
+                OpCode.multiRead,
+                multi(
+                        new Part(OpCode.exists, watchable(top + "/missing")),
+                        new Part(FILTERED_LIST, list(top, 0)),
+                        new Part(LIST_RECURSIVE, pathAnd("/zookeeper", 1)),
+                        new Part(OpCode.getData, watchable(top + "/missing"))));
         assertThat(header(reads)).isEqualTo(new MultiHeader(OpCode.exists, false, Code.NONODE.intValue()));
         assertThat(header(reads)).isEqualTo(new MultiHeader(OpCode.getChildren2, false, OK));
         assertThat(names(reads)).isEmpty();
@@ -238,11 +234,11 @@ final class ExtensionOperationsTest {
         try (RawSession session = new RawSession(ensemble.member(1), SESSION_MILLIS);
                 StockClient stock = StockClient.connect(ensemble)) {
             for (String path : List.of("/t", "/t/a", "/t/b")) {
-                succeeded(session.ask(CREATE_IF_NOT_EXISTS, creation(path, 0)));
+                call(session, CREATE_IF_NOT_EXISTS, creation(path, 0));
             }
             var events = new StockClient.Events();
             stock.zk().addWatch("/t", events, org.apache.zookeeper.AddWatchMode.PERSISTENT_RECURSIVE);
-            succeeded(session.ask(REMOVE_RECURSIVE, pathAnd("/t", -1)));
+            call(session, REMOVE_RECURSIVE, pathAnd("/t", -1));
             Eventually.holds(
                     "each deletion is notified",
                     () -> events.ofZnodes().equals(List.of("NodeDeleted /t/a", "NodeDeleted /t/b", "NodeDeleted /t")));
@@ -297,9 +293,7 @@ final class ExtensionOperationsTest {
             assertThat(flags(session)).containsExactly(0b1100_0101, 0b1011_0110);
             stock.create("/p");
             stock.create("/p/e", CreateMode.EPHEMERAL);
-            assertThat(names(
-                            succeeded(session.ask(FILTERED_LIST, list("/p", 2))).body()))
-                    .containsExactly("e");
+            assertThat(names(call(session, FILTERED_LIST, list("/p", 2)))).containsExactly("e");
             assertThat(session.ask(OpCode.multi, multi(new Part(TRY_REMOVE, pathAnd("/p", -1))))
                             .error())
                     .isEqualTo(Code.MARSHALLINGERROR.intValue());

@@ -46,9 +46,9 @@ final class HangingDiskTest {
         leader.setDirectories(leader.dataDirectory(), leader.directory().resolve("txns"));
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
-        StockClient writer = testbed.closing(StockClient.connect(List.of(ensemble.member(1), ensemble.member(2))));
+        StockClient writer = testbed.connect(ensemble.member(1), ensemble.member(2));
         writer.create("/large");
-        StockClient reader = testbed.closing(StockClient.connect(leader));
+        StockClient reader = testbed.connect(leader);
         reader.create("/value", new byte[] {1});
 
         disk.hang();
@@ -85,9 +85,9 @@ final class HangingDiskTest {
         leader.configure("leaderTimeoutMillis=0");
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
-        StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
+        StockClient writer = testbed.connect(ensemble.member(1));
         writer.create("/large");
-        StockClient reader = testbed.closing(StockClient.connect(leader));
+        StockClient reader = testbed.connect(leader);
 
         disk.slowDown();
         for (int i = 0; i < 150; i++) {
@@ -113,9 +113,9 @@ final class HangingDiskTest {
         List<HangingDisk> disks =
                 learners.stream().map(HangingDisk::new).map(testbed::closing).toList();
         ensemble.startLedBy(3);
-        StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
-        StockClient atFollower = testbed.closing(StockClient.connect(ensemble.member(2)));
-        StockClient atObserver = testbed.closing(StockClient.connect(ensemble.member(4)));
+        StockClient writer = testbed.connect(ensemble.member(1));
+        StockClient atFollower = testbed.connect(ensemble.member(2));
+        StockClient atObserver = testbed.connect(ensemble.member(4));
 
         for (HangingDisk disk : disks) {
             disk.hang();
@@ -141,8 +141,8 @@ final class HangingDiskTest {
         Member server = ensemble.member(1);
         HangingDisk disk = testbed.closing(new HangingDisk(server));
         ensemble.start();
-        StockClient client = testbed.closing(StockClient.connect(server));
-        StockClient reader = testbed.closing(StockClient.connect(server));
+        StockClient client = testbed.connect(server);
+        StockClient reader = testbed.connect(server);
         client.create("/value", new byte[] {1});
 
         disk.hang();

@@ -37,7 +37,7 @@ final class JavaClientSessionsTest {
 
     JavaClientSessionsTest(Ensemble ensemble) {
         this.ensemble = ensemble;
-        actor = testbed.closing(StockClient.connect(ensemble.member(1)));
+        actor = testbed.connect(ensemble.member(1));
     }
 
     @BeforeEach
@@ -87,7 +87,7 @@ final class JavaClientSessionsTest {
 
     @Test
     void anEventComesBeforeTheReplyThatShowsTheChange() throws Exception {
-        StockClient watching = testbed.closing(StockClient.connect(ensemble.member(2)));
+        StockClient watching = testbed.connect(ensemble.member(2));
         watching.zk().getData(root, true, null);
 
         set("");

@@ -2,11 +2,12 @@ package io.quorate.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Background;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `quorate lock` beside the locks of other clients.
 @ExtendWith(SharedEnsemble.class)
 final class LockCommandTest {
     private final Ensemble ensemble;
 
-    @TempDir
-    private Path directory;
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
 
     LockCommandTest(Ensemble ensemble) {
         this.ensemble = ensemble;
@@ -30,7 +31,7 @@ final class LockCommandTest {
 
     private String kazooFinds(String path) {
         return Programs.inPython("kazoo_lock.py", ensemble.connectString(), path)
-                .in(directory)
+                .in(testbed.directory())
                 .run()
                 .succeeded()
                 .strip();
@@ -38,35 +39,23 @@ final class LockCommandTest {
 
     @Test
     void itAndLocksOfCuratorAndKazooExcludeEachOther() throws Exception {
-        Path running = directory.resolve("running");
-        Path end = directory.resolve("end");
+        Path running = testbed.directory().resolve("running");
+        Path end = testbed.directory().resolve("end");
         try (var curator = StockClient.curator(ensemble.connectString())) {
             String path = "/lock-command/lock";
             InterProcessMutex mutex = new InterProcessMutex(curator, path);
             mutex.acquire();
-            Process process = Archive.script(
-                            "quorate",
-                            "lock",
-                            "--server",
-                            ensemble.connectString(),
-                            path,
-                            "--",
-                            "sh",
-                            "-c",
-                            "touch running; until [ -e end ]; do sleep 0.1; done; exit 3")
-                    .in(directory)
-                    .startWithLog(directory.resolve("log"));
-            Eventually.holds(
-                    "the command waits for the lock",
-                    () -> Files.readString(directory.resolve("log")).contains("has " + path + "; waiting."));
+            String work = "touch running; until [ -e end ]; do sleep 0.1; done; exit 3";
+            Background lock = testbed.start(testbed.script(
+                    "quorate", "lock", "--server", ensemble.connectString(), path, "--", "sh", "-c", work));
+            lock.awaitOutput("has " + path + "; waiting.");
             assertThat(running).doesNotExist();
             mutex.release();
             Eventually.holds("the command runs", () -> Files.exists(running));
             assertThat(mutex.acquire(100, TimeUnit.MILLISECONDS)).isFalse();
             assertThat(kazooFinds(path)).isEqualTo("taken");
             Files.createFile(end);
-            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).isEqualTo(3);
+            assertThat(lock.awaitExit()).isEqualTo(3);
             assertThat(kazooFinds(path)).isEqualTo("free");
             assertThat(mutex.acquire(1, TimeUnit.MINUTES)).isTrue();
         }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A parent with more children than fit in one reply: ZooKeeper's unmodified client lists them page by page.
 final class ManyChildrenTest {
-    private static final int MANY = 200_000;
+    private static final int MANY = 20_000;
     private static final int BATCH = 1_000;
     private static final String PARTS = "/zookeeper_children";
 
@@ -41,7 +41,7 @@ final class ManyChildrenTest {
             List<Op> creations = new ArrayList<>();
             for (int i = from; i < from + BATCH; i++) {
                 creations.add(Op.create(
-                        "/app/members/m-%07d".formatted(i), null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+                        "/app/members/m-%0125d".formatted(i), null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
             }
             assertThat(zk.multi(creations)).hasSize(BATCH);
         }

@@ -1,10 +1,10 @@
 package io.quorate.acceptance;
 
+import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
@@ -21,13 +21,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Servers join and leave a running ensemble, with Quorate only and mixed with ZooKeeper in every role.
@@ -40,8 +42,8 @@ final class MembershipTest {
 
     static List<Arguments> oddAndEvenServers() {
         return Variants.of(
-                List.of(Arguments.of(Flavor.QUORATE, Flavor.QUORATE), Arguments.of(Flavor.QUORATE, Flavor.APACHE)),
-                List.of(Arguments.of(Flavor.APACHE, Flavor.QUORATE)));
+                List.of(Arguments.of(QUORATE, QUORATE)),
+                List.of(Arguments.of(QUORATE, APACHE), Arguments.of(APACHE, QUORATE)));
     }
 
     @ParameterizedTest
@@ -98,7 +100,7 @@ final class MembershipTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"QUORATE, QUORATE", "QUORATE, APACHE", "APACHE, QUORATE"})
+    @MethodSource(Variants.FLAVOR_PAIRS)
     void anObserverJoinsAndIsPromotedAndDemoted(Flavor voter, Flavor observer) throws Exception {
         List<Flavor> flavors = List.of(voter, voter, voter, observer);
         Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 3, Set.of(4)), RECONFIGURABLE);
@@ -124,9 +126,9 @@ final class MembershipTest {
 
     @Test
     void observersAreNoPartOfAQuorum() throws Exception {
-        for (List<Flavor> flavors : List.of(
-                List.of(QUORATE, QUORATE, QUORATE, APACHE, QUORATE),
-                List.of(APACHE, APACHE, QUORATE, QUORATE, APACHE))) {
+        for (List<Flavor> flavors : Variants.of(
+                List.of(List.of(QUORATE, QUORATE, QUORATE, APACHE, QUORATE)),
+                List.of(List.of(APACHE, APACHE, QUORATE, QUORATE, APACHE)))) {
             try (Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 5, Set.of(4, 5)), Map.of())) {
                 ensemble.start();
                 ensemble.member(4).awaitMode(Mode.OBSERVER);
@@ -164,59 +166,32 @@ final class MembershipTest {
                 "the last server stops serving", () -> ensemble.member(1).mode().isEmpty());
     }
 
-    @Test
-    void refusesWhatApacheRefuses() throws Exception {
-        for (Flavor flavor : List.of(APACHE, QUORATE)) {
-            try (Ensemble ensemble =
-                    testbed.ensemble(new Ensemble.Plan(Collections.nCopies(5, flavor), 3, Set.of()), RECONFIGURABLE)) {
-                IntStream.rangeClosed(1, 3).forEach(id -> ensemble.member(id).start());
-                ensemble.awaitServing();
-                Member four = ensemble.member(4);
-                Member five = ensemble.member(5);
-                refused(
-                        KeeperException.NewConfigNoQuorum.class,
-                        ensemble,
-                        four.specification("participant") + "," + five.specification("participant"),
-                        "1,2",
-                        null,
-                        -1);
-                refused(KeeperException.BadVersionException.class, ensemble, null, "3", null, 77);
-                refused(KeeperException.BadArgumentsException.class, ensemble, "server.4=nonsense", null, null, -1);
-                refused(KeeperException.BadArgumentsException.class, ensemble, null, "1,2,3", null, -1);
-                refused(KeeperException.BadArgumentsException.class, ensemble, null, null, "tickTime=1", -1);
-                String twoAddresses = four.specification("participant").replace("=", "=127.0.0.2:1:2|");
-                refused(KeeperException.BadArgumentsException.class, ensemble, twoAddresses, null, null, -1);
-                refused(KeeperException.BadArgumentsException.class, ensemble, null, null, twoAddresses, -1);
-                refused(KeeperException.MarshallingErrorException.class, ensemble, "server.x=h:1:2;3", null, null, -1);
-                refused(KeeperException.MarshallingErrorException.class, ensemble, null, "x", null, -1);
-                refused(KeeperException.BadArgumentsException.class, ensemble, "server.4=h:1:2", null, null, -1);
-                refused(
-                        KeeperException.MarshallingErrorException.class,
-                        ensemble,
-                        null,
-                        null,
-                        "server.1=h:1:2:observer;3",
-                        -1);
-            }
-        }
+    @ParameterizedTest
+    @EnumSource(names = {"QUORATE", "APACHE"})
+    void refusesWhatApacheRefuses(Flavor flavor) {
+        Ensemble ensemble =
+                testbed.ensemble(new Ensemble.Plan(Collections.nCopies(5, flavor), 3, Set.of()), RECONFIGURABLE);
+        IntStream.rangeClosed(1, 3).forEach(id -> ensemble.member(id).start());
+        ensemble.awaitServing();
+        String four = ensemble.member(4).specification("participant");
+        String five = ensemble.member(5).specification("participant");
+        String twoAddresses = four.replace("=", "=127.0.0.2:1:2|");
+        ZooKeeperAdmin admin = testbed.connect(ensemble.member(1)).admin();
+
+        assertFails(Code.NEWCONFIGNOQUORUM, () -> admin.reconfigure(four + "," + five, "1,2", null, -1, null));
+        assertFails(Code.BADVERSION, () -> admin.reconfigure(null, "3", null, 77, null));
+        assertFails(Code.BADARGUMENTS, () -> admin.reconfigure("server.4=nonsense", null, null, -1, null));
+        assertFails(Code.BADARGUMENTS, () -> admin.reconfigure(null, "1,2,3", null, -1, null));
+        assertFails(Code.BADARGUMENTS, () -> admin.reconfigure(null, null, "tickTime=1", -1, null));
+        assertFails(Code.BADARGUMENTS, () -> admin.reconfigure(twoAddresses, null, null, -1, null));
+        assertFails(Code.BADARGUMENTS, () -> admin.reconfigure(null, null, twoAddresses, -1, null));
+        assertFails(Code.BADARGUMENTS, () -> admin.reconfigure("server.4=h:1:2", null, null, -1, null));
+        assertFails(Code.MARSHALLINGERROR, () -> admin.reconfigure("server.x=h:1:2;3", null, null, -1, null));
+        assertFails(Code.MARSHALLINGERROR, () -> admin.reconfigure(null, "x", null, -1, null));
+        assertFails(Code.MARSHALLINGERROR, () -> admin.reconfigure(null, null, "server.1=h:1:2:observer;3", -1, null));
     }
 
     // ----
-
-    private static void refused(
-            Class<? extends KeeperException> with,
-            Ensemble ensemble,
-            @Nullable String joining,
-            @Nullable String leaving,
-            @Nullable String members,
-            long version)
-            throws Exception {
-        try (StockClient client = StockClient.connect(ensemble.member(1))) {
-            assertThatExceptionOfType(with)
-                    .as("%s: %s, %s, %s", ensemble.member(1).flavor(), joining, leaving, members)
-                    .isThrownBy(() -> client.admin().reconfigure(joining, leaving, members, version, new Stat()));
-        }
-    }
 
     /// A reconfiguration can close the connection, for example when the leader hands over, so it is retried.
     private static void reconfigure(Member at, @Nullable String joining, @Nullable String leaving) throws Exception {

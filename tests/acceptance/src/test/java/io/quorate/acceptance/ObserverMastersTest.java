@@ -8,6 +8,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Observers that connect to followers (observer masters), with Quorate and ZooKeeper in either role.
 final class ObserverMastersTest {
@@ -28,7 +29,7 @@ final class ObserverMastersTest {
 
     /// Servers 4 and 5 observe.
     @ParameterizedTest
-    @CsvSource({"QUORATE, QUORATE", "QUORATE, APACHE", "APACHE, QUORATE"})
+    @MethodSource(Variants.FLAVOR_PAIRS)
     void observersFollowFollowers(Flavor voters, Flavor observers) throws Exception {
         List<Flavor> flavors = List.of(voters, voters, voters, observers, observers);
         Ensemble ensemble = testbed.ensemble(

@@ -8,8 +8,8 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
@@ -20,7 +20,7 @@ import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A server without a leader serves read-only clients, and those clients return to a read-write server.
 final class ReadOnlyModeTest {
@@ -50,8 +50,12 @@ final class ReadOnlyModeTest {
                 member + " serves read-only clients", () -> member.ask("isro").equals("ro"));
     }
 
+    static List<Boolean> localSessions() {
+        return Variants.of(List.of(false), List.of(true));
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("localSessions")
     void readOnlyClientsAreServedWithoutALeader(boolean localSessions) throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(3, Flavor.QUORATE, settings(localSessions)).start();
@@ -102,11 +106,8 @@ final class ReadOnlyModeTest {
 
     @Test
     void aReaderMovesToAServerThatHasALeaderAsSoonAsItFindsOne() throws Exception {
-        var quick = new HashMap<>(settings(true));
-        quick.put("tickTime", "200");
-        quick.put("initLimit", "40");
-        quick.put("syncLimit", "6");
-        Ensemble ensemble = testbed.proxiedEnsemble(3, quick).start();
+
+        Ensemble ensemble = testbed.proxiedEnsemble(3, settings(true)).start();
         Member lonely = ensemble.followers().getFirst();
         ensemble.proxies().partition(List.of(lonely), ensemble.allExcept(lonely));
         awaitReadOnly(lonely);

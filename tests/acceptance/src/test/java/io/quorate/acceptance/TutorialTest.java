@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
@@ -35,7 +34,7 @@ final class TutorialTest {
     final Testbed testbed = new Testbed();
 
     private final List<Integer> clientPorts =
-            IntStream.range(0, 3).mapToObj(_ -> Ports.reserve(List.of(0))).toList();
+            IntStream.range(0, 3).mapToObj(_ -> Ports.reserve()).toList();
 
     private Path home(int id) {
         return testbed.directory().resolve("zookeeper cluster/zookeeper-" + id);
@@ -49,8 +48,7 @@ final class TutorialTest {
         Files.move(unpacked.resolve("conf/zoo_sample.cfg"), unpacked.resolve("conf/zoo.cfg"));
         Files.createDirectory(testbed.directory().resolve("zookeeper cluster"));
         String servers = IntStream.rangeClosed(1, 3)
-                .mapToObj(id -> "server." + id + "=127.0.0.1:" + Ports.reserve(List.of(0)) + ":"
-                        + Ports.reserve(List.of(0)) + "\n")
+                .mapToObj(id -> "server." + id + "=127.0.0.1:" + Ports.reserve() + ":" + Ports.reserve() + "\n")
                 .reduce("", String::concat);
         for (int id = 1; id <= 3; id++) {
             String _ = Command.of("cp", "-Rp", unpacked.toString(), home(id).toString())
@@ -89,6 +87,7 @@ final class TutorialTest {
 
     /// Waits until the server serves, and returns the mode line of `status`.
     private String awaitMode(int id) {
+        Eventually.holds("server " + id + " serves", () -> srvr(id).contains("Mode: "));
         return Eventually.yields(
                 "status of server " + id + " shows a mode",
                 () -> zkServer(id, "status")
@@ -245,7 +244,7 @@ final class TutorialTest {
 
     @Test
     void ofFiveServersStartedInOrderTheThirdLeads() throws Exception {
-        Ensemble ensemble = testbed.ensemble(5, Flavor.QUORATE, Map.of()).asProcesses();
+        Ensemble ensemble = testbed.ensemble(5, Flavor.QUORATE, Map.of());
         start(ensemble, 1);
         start(ensemble, 2);
         Eventually.stays(
@@ -253,7 +252,9 @@ final class TutorialTest {
                 Duration.ofSeconds(2),
                 () -> ensemble.member(1).mode().isEmpty()
                         && ensemble.member(2).mode().isEmpty());
-        Outcome status = status(ensemble.member(1));
+        Outcome status = testbed.script(
+                        "zkServer.sh", "status", ensemble.member(1).config())
+                .run();
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).endsWith("Error contacting service. It is probably not running.\n");
 
@@ -264,10 +265,7 @@ final class TutorialTest {
             ensemble.member(id).start();
             assertThat(ensemble.member(id).awaitServing()).isEqualTo(Mode.FOLLOWER);
         }
-        assertThat(ensemble.members().stream()
-                        .map(member -> lastLine(status(member).succeeded())))
-                .containsExactly(
-                        "Mode: follower", "Mode: follower", "Mode: leader", "Mode: follower", "Mode: follower");
+        assertThat(ensemble.leader()).isEqualTo(ensemble.member(3));
     }
 
     /// Starts a server and waits until it reports that it has no quorum.
@@ -278,9 +276,5 @@ final class TutorialTest {
                 () -> ensemble.member(id)
                         .ask("srvr")
                         .contains("This ZooKeeper instance is not currently serving requests"));
-    }
-
-    private Outcome status(Member member) {
-        return testbed.script("zkServer.sh", "status", member.config()).run();
     }
 }

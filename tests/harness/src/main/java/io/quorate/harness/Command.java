@@ -64,6 +64,11 @@ public final class Command {
         return new Command(List.copyOf(arguments));
     }
 
+    /// Sends a signal such as `STOP` to a process.
+    public static void signal(String name, long pid) {
+        String _ = of("kill", "-" + name, Long.toString(pid)).run().succeeded();
+    }
+
     public Command in(Path directory) {
         this.directory = directory;
         return this;

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Reserves loopback ports for this JVM, also for the times when no server listens on them. One lock file per port
 /// keeps concurrent runs apart.
@@ -42,6 +44,14 @@ public final class Ports {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot reserve a port", e);
         }
+    }
+
+    /// Reserves the ports that `quorate up` derives from the returned one.
+    public static int reserveForUp(int servers) {
+        return reserve(IntStream.range(0, servers)
+                .boxed()
+                .flatMap(server -> Stream.of(server, server + 700, server + 1700, server + 5900))
+                .toList());
     }
 
     /// Reserves a port from `first` to `last`, inclusive.

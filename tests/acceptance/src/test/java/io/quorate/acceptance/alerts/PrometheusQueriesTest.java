@@ -166,7 +166,7 @@ final class PrometheusQueriesTest {
                 .replace("[1m]", "[10m]");
     }
 
-    private List<String> labels(String query, String label) throws IOException, InterruptedException {
+    private List<String> labels(String query, String label) throws IOException {
         return prometheus.query(query).stream()
                 .map(series -> series.path("metric").path(label).asText())
                 .toList();

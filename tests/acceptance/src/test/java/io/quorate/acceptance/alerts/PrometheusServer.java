@@ -4,16 +4,12 @@ import static io.quorate.acceptance.alerts.MonitoringFiles.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.harness.Command;
-import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +18,7 @@ import java.util.Map;
 /// A Prometheus process with the configuration and the rules of the distribution.
 final class PrometheusServer implements AutoCloseable {
     private final int port = Ports.reserve();
-    private final HttpClient http = HttpClient.newHttpClient();
+
     private final Process process;
 
     /// @param addresses the address to scrape for each target of the sample configuration
@@ -36,7 +32,7 @@ final class PrometheusServer implements AutoCloseable {
         }
         Files.writeString(Files.createDirectories(directory).resolve("prometheus.yml"), configuration);
         Files.copy(MonitoringFiles.RULES, directory.resolve("alerts.yml"));
-        ProcessReaper.ensureStarted();
+
         process = Command.of(
                         "prometheus",
                         "--config.file=prometheus.yml",
@@ -48,7 +44,7 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     /// The series of an instant query that have a number as their value.
-    List<JsonNode> query(String expression) throws IOException, InterruptedException {
+    List<JsonNode> query(String expression) throws IOException {
         return get("query?query=" + URLEncoder.encode(expression, UTF_8))
                 .path("result")
                 .valueStream()
@@ -57,24 +53,17 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     /// The rules with their state.
-    List<JsonNode> rules() throws IOException, InterruptedException {
+    List<JsonNode> rules() throws IOException {
         return get("rules").findParents("health");
     }
 
-    private JsonNode get(String path) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/" + path))
-                .timeout(Eventually.TIMEOUT)
-                .build();
-        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            throw new IOException(response + ": " + response.body());
-        }
-        return JSON.readTree(response.body()).path("data");
+    private JsonNode get(String path) throws IOException {
+        return JSON.readTree(Http.page(port, "/api/v1/" + path)).path("data");
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+
         Process _ = process.destroyForcibly().onExit().join();
     }
 }

@@ -71,17 +71,10 @@ final class ClientRunner {
 
     private void suspendUntilDeleted(String path, InteractiveProcess asking) {
         try (StockClient observer = StockClient.connect(ensemble)) {
-            signal("-STOP", asking);
+            Command.signal("STOP", asking.pid());
             Eventually.holds(path + " is gone", () -> observer.zk().exists(path, false) == null);
         } finally {
-            signal("-CONT", asking);
+            Command.signal("CONT", asking.pid());
         }
-    }
-
-    private void signal(String signal, InteractiveProcess receiver) {
-        String _ = Command.of("kill", signal, Long.toString(receiver.pid()))
-                .in(directory)
-                .run()
-                .succeeded();
     }
 }

@@ -152,7 +152,7 @@ final class PausedExamplesTest {
                 .toList()
                 .get(index);
         assertThat(line).contains(ADDRESS);
-        Optional<Path> java = installedJava(library.javaRelease());
+        Optional<Path> java = Archive.installedJava(library.javaRelease());
         assumeTrue(java.isPresent(), () -> "No Java " + library.javaRelease() + " beside the JDK of the tests");
         // The system's Python has kazoo.
         Command command = Command.of("bash", "-c", "exec " + line.replace(ADDRESS, server.address()))
@@ -160,17 +160,5 @@ final class PausedExamplesTest {
                 .with("JAVA_HOME", java.orElseThrow().toString())
                 .with("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + repository);
         return testbed.closing(RunningExample.asProcess(command, testbed.directory()));
-    }
-
-    private static Optional<Path> installedJava(int release) throws IOException {
-        try (Stream<Path> homes = Files.list(Path.of(System.getProperty("java.home"), ".."))) {
-            for (Path home : homes.toList()) {
-                Path file = home.resolve("release");
-                if (Files.exists(file) && Files.readString(file).contains("JAVA_VERSION=\"" + release)) {
-                    return Optional.of(home.normalize());
-                }
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -17,6 +17,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -132,12 +133,7 @@ final class RunningExample implements AutoCloseable {
 
     /// Only for a process.
     void signal(String name) {
-        if (process == null) {
-            throw new IllegalStateException("a thread gets no signals");
-        }
-        String _ = Command.of("kill", "-" + name, Long.toString(process.pid()))
-                .run()
-                .succeeded();
+        Command.signal(name, Objects.requireNonNull(process).pid());
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The distribution archive under test.
@@ -91,6 +92,19 @@ public final class Archive {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot unpack " + archive, e);
         }
+    }
+
+    /// The home of a Java release that is installed beside the JDK of the tests.
+    public static Optional<Path> installedJava(int release) throws IOException {
+        try (Stream<Path> homes = Files.list(Path.of(System.getProperty("java.home"), ".."))) {
+            for (Path home : homes.toList()) {
+                Path file = home.resolve("release");
+                if (Files.exists(file) && Files.readString(file).contains("JAVA_VERSION=\"" + release)) {
+                    return Optional.of(home.normalize());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Unpacks any `.tar.gz` into `directory`, which it creates.

@@ -274,11 +274,12 @@ public final class Member {
 
     /// Suspends the process (SIGSTOP). Its connections stay open, and the kernel still accepts data for it.
     public void freeze() {
-        String pid = signal("-STOP");
+        long pid = process().pid();
+        Command.signal("STOP", pid);
         // The signal takes effect when its thread is scheduled. Until then, the other threads keep running.
         Eventually.holds(
                 this + " is suspended",
-                () -> Command.of("ps", "-o", "stat=", "-p", pid)
+                () -> Command.of("ps", "-o", "stat=", "-p", Long.toString(pid))
                         .run()
                         .succeeded()
                         .strip()
@@ -286,7 +287,7 @@ public final class Member {
     }
 
     public void thaw() {
-        String _ = signal("-CONT");
+        Command.signal("CONT", process().pid());
     }
 
     public ProcessHandle process() {
@@ -294,13 +295,6 @@ public final class Member {
             throw new IllegalStateException(this + " is not a running process; call asProcess() before its start");
         }
         return process.toHandle();
-    }
-
-    /// Returns the process id.
-    private String signal(String signal) {
-        String pid = Long.toString(process().pid());
-        String _ = Command.of("kill", signal, pid).in(directory()).run().succeeded();
-        return pid;
     }
 
     /// Kills without waiting, so that several servers die at the same time; {@link #kill} must follow.

@@ -5,8 +5,6 @@ import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -85,11 +83,7 @@ public final class Programs {
     /// @param packages the Debian packages of the libraries
     private static synchronized String compiled(String source, Supplier<List<String>> libraries, String packages) {
         Path file = RESOURCES.resolve(source + ".c");
-        try (FileChannel lock = FileChannel.open(
-                        Archive.TARGET.resolve("c-programs.lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
-                FileLock _ = lock.lock()) {
+        try (var _ = lock(source)) {
             int version = List.of(
                             Files.readString(file),
                             Files.readString(RESOURCES.resolve("c-library/config.h")),
@@ -129,26 +123,34 @@ public final class Programs {
     /// Like {@link #inNode}, with another main script.
     public static Command scriptInNode(String directory, String main, String... arguments) {
         requireInstalled(Command.of("node", "--version"), "Node.js is not installed", "nodejs");
-        Path home = installedPackages(directory);
-        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(RESOURCES.resolve(directory), "*.js")) {
+        return run(List.of("node", installedPackages(directory).resolve(main).toString()), arguments);
+    }
+
+    /// Installs the npm packages and the scripts of a resource directory, and returns their location.
+    private static synchronized Path installedPackages(String directory) {
+        Path home = Archive.TARGET.resolve(directory).toAbsolutePath();
+        try (var _ = lock(directory);
+                var scripts = Files.newDirectoryStream(RESOURCES.resolve(directory), "*.js")) {
+            installPackages(RESOURCES.resolve(directory), home);
             for (Path script : scripts) {
-                Files.copy(script, home.resolve(script.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                Path copy = home.resolve(script.getFileName());
+                // Another test may be loading the copy.
+                if (!Files.exists(copy) || Files.mismatch(script, copy) != -1) {
+                    Files.copy(script, copy, StandardCopyOption.REPLACE_EXISTING);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write into " + home, e);
         }
-        return run(List.of("node", home.resolve(main).toString()), arguments);
+        return home;
     }
 
-    /// Installs the npm packages of a resource directory, and returns their location.
-    private static Path installedPackages(String directory) {
-        Path home = Archive.TARGET.resolve(directory).toAbsolutePath();
-        try {
-            installPackages(RESOURCES.resolve(directory), home);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write into " + home, e);
-        }
-        return home;
+    /// Keeps other test JVMs from building the same thing until the channel is closed.
+    private static FileChannel lock(String name) throws IOException {
+        var channel = FileChannel.open(
+                Archive.TARGET.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        channel.lock();
+        return channel;
     }
 
     private static void installPackages(Path wanted, Path home) throws IOException {

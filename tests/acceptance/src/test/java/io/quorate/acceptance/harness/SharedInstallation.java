@@ -38,8 +38,9 @@ final class SharedInstallation {
                     return;
                 }
                 using.release();
-                try (FileLock _ = lock.lock()) {
-                    if (!Files.exists(rehearsed)) {
+                // Waiting here could last until another JVM, which has the shared lock by then, exits.
+                try (FileLock alone = lock.tryLock()) {
+                    if (alone != null && !Files.exists(rehearsed)) {
                         removeUnused(copy);
                         Files.writeString(
                                 rehearsed,

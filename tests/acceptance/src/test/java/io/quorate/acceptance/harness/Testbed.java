@@ -1,5 +1,7 @@
 package io.quorate.acceptance.harness;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
@@ -169,6 +171,26 @@ public final class Testbed
     /// Runs `bin/quorate` in the test's directory.
     public Command.Outcome quorate(Object... arguments) {
         return script("quorate", arguments).run();
+    }
+
+    /// Starts a command in the test's directory, and stops it after the test.
+    public Background start(Command command) throws IOException {
+        Path log = Files.createTempFile(directory, "command-", ".log");
+        return closing(new Background(command.in(directory).startWithLog(log), log));
+    }
+
+    /// Moves the data directory of a member to a small disk. Skips the test if mounting is not permitted.
+    public Volume volume(Member member, int sizeKib) throws IOException {
+        Volume volume = Volume.mount(member.directory().resolve("volume"), sizeKib);
+        assumeTrue(volume != null, "mounting a file system is not permitted");
+        Path data = closing(volume).root().resolve("data");
+        member.setDirectories(data, data);
+        return volume;
+    }
+
+    /// A session that is closed after the test.
+    public StockClient connect(Member... members) {
+        return closing(StockClient.connect(List.of(members)));
     }
 
     /// Closes the resource after the test. Resources are closed in reverse order.

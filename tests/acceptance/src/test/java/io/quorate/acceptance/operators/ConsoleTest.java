@@ -2,29 +2,25 @@ package io.quorate.acceptance.operators;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Background;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.harness.Eventually;
+import io.quorate.harness.FrameSocket;
 import io.quorate.harness.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -41,29 +37,20 @@ final class ConsoleTest {
     @RegisterExtension
     static final Testbed testbed = new Testbed();
 
-    private static Process up;
+    private static Background up;
     private static int port;
 
     @BeforeAll
     static void start() throws Exception {
-        port = Ports.reserve(Stream.of(0, 1, 2)
-                .flatMap(server -> Stream.of(server, server + 700, server + 1700, server + ADMIN_PORTS))
-                .toList());
-        Path log = testbed.directory().resolve("up.log");
+        port = Ports.reserveForUp(3);
         Path token = Files.writeString(testbed.directory().resolve("token"), TOKEN);
-        up = testbed.script("quorate", "up", "--data", testbed.directory().resolve("data"), "--port", port)
-                .with(
-                        "JDK_JAVA_OPTIONS",
-                        "-Dzookeeper.console.changes=true -Dreadonlymode.enabled=true -Dzookeeper.admin.tokenPath="
-                                + token)
-                .startWithLog(log);
-        Eventually.holds("the ensemble serves", () -> Files.readString(log).contains("Clients are served."));
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        up.destroy();
-        assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        up = testbed.start(
+                testbed.script("quorate", "up", "--data", testbed.directory().resolve("data"), "--port", port)
+                        .with(
+                                "JDK_JAVA_OPTIONS",
+                                "-Dzookeeper.console.changes=true -Dreadonlymode.enabled=true -Dzookeeper.admin.tokenPath="
+                                        + token));
+        up.awaitOutput("Clients are served.");
     }
 
     /// A failure leaves a screenshot here. With -Dconsole.pictures=DIR, every page does.
@@ -97,7 +84,8 @@ final class ConsoleTest {
     }
 
     private long pid(int server) {
-        return up.descendants()
+        return up.process()
+                .descendants()
                 .mapToLong(ProcessHandle::pid)
                 .filter(pid -> command(pid).contains("server-" + server))
                 .findFirst()
@@ -127,14 +115,11 @@ final class ConsoleTest {
                 .PUT(HttpRequest.BodyPublishers.ofString("x"));
         assertThat(Http.send(change).statusCode()).isEqualTo(403);
         // DNS rebinding. Java's HTTP client does not allow a false Host header.
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port + ADMIN_PORTS)) {
-            socket.getOutputStream()
-                    .write(("GET /console/api/znode?path=/ HTTP/1.1\r\nHost: evil.example\r\nAuthorization: Bearer "
-                                    + TOKEN + "\r\nConnection: close\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .startsWith("HTTP/1.1 421")
-                    .contains("answers by its address");
+        try (var socket = new FrameSocket(port + ADMIN_PORTS, 60_000)) {
+            socket.sendBytes(("GET /console/api/znode?path=/ HTTP/1.1\r\nHost: evil.example\r\nAuthorization: Bearer "
+                            + TOKEN + "\r\nConnection: close\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.readToTheEnd()).startsWith("HTTP/1.1 421").contains("answers by its address");
         }
     }
 }

@@ -3,44 +3,42 @@ package io.quorate.acceptance.operators;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Background;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
-import io.quorate.harness.Eventually;
-import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
+import io.quorate.harness.ProcessReaper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// ZooKeeper's main classes, started by name with `lib/*` on the class path, as harnesses, charts and runbooks do.
 final class MainClassesTest {
     @RegisterExtension
-    static final Testbed testbed = new Testbed();
-
-    private static Path home;
-
-    @BeforeAll
-    static void unpack() {
-        home = Archive.unpackInto(testbed.directory().resolve("in a folder"));
-    }
+    final Testbed testbed = new Testbed();
 
     private static String ours() {
-        return home.resolve("lib") + "/*";
+        return Archive.unpackedOnce().resolve("lib") + "/*";
     }
 
-    private static Command.Outcome run(String classPath, String main, String... arguments) {
+    private static Command java(String classPath, String... arguments) {
         var words = new ArrayList<>(
-                List.of(Archive.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, main));
+                List.of(Archive.JAVA, ProcessReaper.MARKER, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        words.addAll(List.of("-Dzookeeper.admin.enableServer=false", "-cp", classPath));
         words.addAll(List.of(arguments));
-        return Command.of(words).in(testbed.directory()).run();
+        return Command.of(words);
+    }
+
+    private Command.Outcome run(String classPath, String... arguments) {
+        return java(classPath, arguments).in(testbed.directory()).run();
     }
 
     @Test
+    @Tag("long")
     void kazoosHarnessStartsOurServers() {
         List<Integer> distances = List.of(0, 1, 2, 3, 10, 11, 12, 13, 20, 21, 22, 23);
         Command.Outcome outcome = Programs.inPython("kazoo_harness.py")
@@ -57,9 +55,9 @@ final class MainClassesTest {
     @Test
     void digestsAreApaches() {
         String main = "org.apache.zookeeper.server.auth.DigestAuthenticationProvider";
-        String[] users = {"super:secret", "with:colons:inside", "nobody"};
-        assertThat(run(ours(), main, users))
-                .isEqualTo(run(System.getProperty("java.class.path"), main, users))
+        String[] arguments = {main, "super:secret", "with:colons:inside", "nobody"};
+        assertThat(run(ours(), arguments))
+                .isEqualTo(run(System.getProperty("java.class.path"), arguments))
                 .satisfies(outcome -> assertThat(outcome.out()).startsWith("super:secret->super:"));
     }
 
@@ -67,37 +65,15 @@ final class MainClassesTest {
     void toolsFindWhatAServerKeeps() throws Exception {
         String port = Integer.toString(Ports.reserve());
         Path data = testbed.directory().resolve("data");
-        Process server = Flavor.withTestJvmFlags(Command.of(
-                        "bash",
-                        "-c",
-                        "exec \"$0\" $SERVER_JVMFLAGS -Dzookeeper.admin.enableServer=false -cp \"$@\"",
-                        Archive.JAVA,
-                        ours(),
-                        "org.apache.zookeeper.server.ZooKeeperServerMain",
-                        port,
-                        data.toString()))
-                .startWithLog(testbed.directory().resolve("server.log"));
-        try {
-            Eventually.holds(
-                    "the server serves",
-                    () -> FourLetterWord.ask(Integer.parseInt(port), "srvr").contains("Mode: "));
-            Eventually.holds(
-                    "the tool gets the reply",
-                    () -> run(ours(), "org.apache.zookeeper.client.FourLetterWordMain", "localhost", port, "srvr")
-                            .out()
-                            .contains("Mode: standalone"));
-            String _ = run(
-                            ours(),
-                            "org.apache.zookeeper.ZooKeeperMain",
-                            "-server",
-                            "localhost:" + port,
-                            "create",
-                            "/kept")
-                    .succeeded();
-        } finally {
-            server.destroy();
-            int _ = server.waitFor();
-        }
+        Background server = testbed.start(
+                        java(ours(), "org.apache.zookeeper.server.ZooKeeperServerMain", port, data.toString()))
+                .awaitServing(Integer.parseInt(port));
+        assertThat(run(ours(), "org.apache.zookeeper.client.FourLetterWordMain", "localhost", port, "srvr")
+                        .out())
+                .contains("Mode: standalone");
+        String _ = run(ours(), "org.apache.zookeeper.ZooKeeperMain", "-server", "localhost:" + port, "create", "/kept")
+                .succeeded();
+        server.stop();
         String log = data.resolve("version-2/log.100000001").toString();
         assertThat(run(ours(), "org.apache.zookeeper.server.persistence.TxnLogToolkit", log)
                         .succeeded())
@@ -113,11 +89,7 @@ final class MainClassesTest {
     @Test
     void theScriptsStartServersByZooKeepersName() {
         Path config = testbed.directory().resolve("zoo.cfg");
-        assertThat(Flavor.withTestJvmFlags(
-                                Command.of(home.resolve("bin/zkServer.sh").toString(), "print-cmd", config.toString()))
-                        .in(testbed.directory())
-                        .run()
-                        .succeeded())
+        assertThat(testbed.script("zkServer.sh", "print-cmd", config).run().succeeded())
                 .contains(" org.apache.zookeeper.server.quorum.QuorumPeerMain " + config + " ");
     }
 }

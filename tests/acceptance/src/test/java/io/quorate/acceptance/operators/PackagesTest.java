@@ -3,13 +3,13 @@ package io.quorate.acceptance.operators;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Background;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,24 +58,14 @@ final class PackagesTest {
         Files.write(
                 configuration.resolve("zoo.cfg"),
                 List.of("clientPort=" + port, "dataDir=" + data, "admin.enableServer=false"));
-        Process server = Flavor.withTestJvmFlags(
+        Background server = testbed.start(Flavor.withTestJvmFlags(
                         Command.of(scripts.resolve("zkServer.sh").toString(), "start-foreground"))
                 .with("ZOOCFGDIR", configuration.toString())
                 .with("ZOO_LOG_DIR", data.toString())
                 .with("JAVA_HOME", "")
-                .with("ZOO_LOG_FORMAT", "json")
-                .in(testbed.directory())
-                .startWithLog(testbed.directory().resolve("server.log"));
-        try {
-            Eventually.holds(
-                    "the server serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
-            assertThat(testbed.directory().resolve("server.log"))
-                    .content()
-                    .containsPattern("(?m)^\\{.*\"myid\":\"0\".*Reading configuration from");
-        } finally {
-            server.destroy();
-            int _ = server.waitFor();
-        }
+                .with("ZOO_LOG_FORMAT", "json"));
+        assertThat(server.awaitServing(port).output())
+                .containsPattern("(?m)^\\{.*\"myid\":\"0\".*Reading configuration from");
     }
 
     @Test
@@ -193,6 +183,7 @@ final class PackagesTest {
     @Test
     void theServiceRunsAnArchiveFromAnyFolder() throws Exception {
         Path home = Archive.unpackInto(testbed.directory().resolve("a folder - of mine"));
+        Archive.shareClassCaches(home);
         String unit = Files.readString(Path.of("../../dist/packaging/quorate.service"))
                 .replace("/usr/share/quorate", home.toString())
                 .replace("/etc/quorate", home.resolve("conf").toString())
@@ -209,14 +200,8 @@ final class PackagesTest {
         Files.writeString(
                 home.resolve("conf/zoo.cfg"),
                 "clientPort=" + port + "\ndataDir=" + home.resolve("data") + "\nadmin.enableServer=false\n");
-        Process server = service.startWithLog(testbed.directory().resolve("server.log"));
-        try {
-            Eventually.holds(
-                    "the server serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
-        } finally {
-            server.destroy();
-        }
-        assertThat(server.waitFor()).isIn(0, Integer.parseInt(setting(unit, "SuccessExitStatus")));
+        assertThat(testbed.start(service).awaitServing(port).stop())
+                .isIn(0, Integer.parseInt(setting(unit, "SuccessExitStatus")));
     }
 
     private static String setting(String unit, String key) {

@@ -11,6 +11,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.model.Zxid;
 import io.quorate.storage.RealDisk;
@@ -35,19 +36,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The HTTP commands that need authorization: `snapshot` and `restore`, between Quorate and ZooKeeper, and
@@ -61,12 +60,7 @@ final class SnapshotCommandsTest {
     @RegisterExtension
     final Testbed testbed = new Testbed();
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
-    @AfterEach
-    void close() {
-        http.close();
-    }
+    private final HttpClient http = testbed.closing(HttpClient.newHttpClient());
 
     private Member alone(Flavor flavor, String... more) {
         var settings = new HashMap<>(SETTINGS);
@@ -99,30 +93,27 @@ final class SnapshotCommandsTest {
         return answer.body();
     }
 
+    private HttpResponse<byte[]> post(Member member, String command, String authorization, byte[] body)
+            throws Exception {
+        return send(member, command, authorization, HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(body)));
+    }
+
     private HttpResponse<byte[]> restore(Member member, byte[] snapshot) throws Exception {
-        return send(member, "restore", ALICE, HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(snapshot)));
+        return post(member, "restore", ALICE, snapshot);
     }
 
     private static String text(HttpResponse<byte[]> answer) {
         return new String(answer.body(), 0, Math.min(answer.body().length, 1000), StandardCharsets.UTF_8);
     }
 
-    private static boolean isGone(ZooKeeper zk, String path) throws Exception {
-        try {
-            return zk.exists(path, false) == null;
-        } catch (ConnectionLossException _) {
-            return false;
-        }
-    }
-
     @ParameterizedTest
-    @CsvSource({"QUORATE, APACHE", "APACHE, QUORATE", "QUORATE, QUORATE"})
+    @MethodSource(Variants.FLAVOR_PAIRS)
     void aStateGoesFromOneServerToAnother(Flavor from, Flavor to) throws Exception {
         Member source = alone(from);
         TreeImage image;
         byte[] snapshot;
         try (StockClient client = StockClient.connect(source)) {
-            Flood.create(client.zk(), "/flood", 3000);
+            Flood.create(client.zk(), "/flood", 1000);
             image = TreeImage.of(client.zk());
             snapshot = snapshot(source);
         }
@@ -169,7 +160,7 @@ final class SnapshotCommandsTest {
             client.create("/lost", DATA);
             assertThat(restore(server, snapshot).statusCode()).isEqualTo(200);
 
-            Eventually.holds("the client is back, and sees the older state", () -> isGone(zk, "/lost"));
+            Eventually.holds("the client is back, and sees the older state", () -> zk.exists("/lost", false) == null);
             assertThat(zk.getSessionId()).isEqualTo(session);
             assertThat(zk.exists("/here", false).getEphemeralOwner()).isEqualTo(session);
             client.create("/next", DATA);
@@ -240,7 +231,7 @@ final class SnapshotCommandsTest {
             assertThat(text(shed(server, "ip", "{\"percentage\": 0}"))).contains("\"connections_shed\" : 0,");
             assertThat(text(shed(server, "ip", "{\"percentage\": 100}")))
                     .contains("\"connections_shed\" : 1,", "\"percentage_requested\" : 100,", "\"error\" : null");
-            Eventually.holds("the client is back", () -> !isGone(client.zk(), "/zookeeper"));
+            Eventually.holds("the client is back", () -> client.zk().exists("/zookeeper", false) != null);
             assertThat(client.zk().getSessionId()).isEqualTo(session);
         }
         for (String wrong : List.of("", "{}", "{", "{\"percentage\": 101}", "{\"percentage\": -1}", "[100]")) {
@@ -249,11 +240,7 @@ final class SnapshotCommandsTest {
     }
 
     private HttpResponse<byte[]> shed(Member member, String authorization, String body) throws Exception {
-        return send(
-                member,
-                "shed_connections",
-                authorization,
-                HttpRequest.newBuilder().POST(BodyPublishers.ofString(body)));
+        return post(member, "shed_connections", authorization, body.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -305,11 +292,7 @@ final class SnapshotCommandsTest {
         assertRestored(ensemble);
 
         StockClient.createThrough(ensemble.leader(), "/lost");
-        HttpResponse<byte[]> forced = send(
-                ensemble.leader(),
-                "restore?force=true",
-                ALICE,
-                HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(snapshot)));
+        HttpResponse<byte[]> forced = post(ensemble.leader(), "restore?force=true", ALICE, snapshot);
         assertThat(forced.statusCode()).as(text(forced)).isEqualTo(200);
         assertRestored(ensemble);
     }

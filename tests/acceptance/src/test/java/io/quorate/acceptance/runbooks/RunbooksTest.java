@@ -2,7 +2,6 @@ package io.quorate.acceptance.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.Flood;
@@ -56,6 +55,12 @@ final class RunbooksTest {
         ensemble.awaitServing();
     }
 
+    private void startAll() {
+        startTheOthers();
+        machines.start(third);
+        machines.awaitServing(ensemble.members());
+    }
+
     /// Returns the whole tree afterwards.
     private static TreeImage write(List<Member> servers, String root, int znodes) throws Exception {
         try (StockClient client = StockClient.connect(servers)) {
@@ -73,9 +78,7 @@ final class RunbooksTest {
     @Test
     void aServerIsLostAndThenItsDisk() throws Exception {
         install(Map.of());
-        startTheOthers();
-        machines.start(third);
-        machines.awaitServing(ensemble.members());
+        startAll();
         TreeImage _ = write(others, "/before", 150);
 
         machines.kill(third);
@@ -98,9 +101,7 @@ final class RunbooksTest {
     @Tag("long")
     void theMajorityIsLost() throws Exception {
         install(Map.of());
-        startTheOthers();
-        machines.start(third);
-        machines.awaitServing(ensemble.members());
+        startAll();
         TreeImage wanted = write(List.of(third), "/app", 150);
         for (Member lost : others) {
             lost.kill();
@@ -131,9 +132,7 @@ final class RunbooksTest {
     void acknowledgedWritesAreLost() throws Exception {
         install(Map.of());
         Member restored = ensemble.member(2);
-        startTheOthers();
-        machines.start(third);
-        machines.awaitServing(ensemble.members());
+        startAll();
         TreeImage _ = write(others, "/before", 10);
         ensemble.member(1).stop();
         restored.stop();
@@ -227,10 +226,7 @@ final class RunbooksTest {
     @Tag("long")
     void theDiskIsFull() throws Exception {
         install(Map.of("purgeWhenDiskIsLow", "false"));
-        Volume volume = Volume.mount(third.directory().resolve("volume"), 64 * 1024);
-        assumeTrue(volume != null, "nobody may mount a file system here");
-        third.setDirectories(
-                testbed.closing(volume).root().resolve("data"), volume.root().resolve("data"));
+        Volume volume = testbed.volume(third, 64 * 1024);
         // The server's process is found by a file on the volume, so it must end first.
         Machines _ = testbed.closing(machines);
         startTheOthers();

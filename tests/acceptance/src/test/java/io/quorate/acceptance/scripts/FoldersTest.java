@@ -23,6 +23,7 @@ final class FoldersTest {
             place="$PWD/"$'quorate-main of M\\303\\274ller'
             mkdir "$place"
             tar -xzf "$ARCHIVE" -C "$place"
+            ln "$CACHES"/*.aot "$place"/quorate-*/lib
             ln -s "$place"/quorate-*/bin scripts
             export ZOOCFGDIR="$place/conf" ZOO_LOG_DIR="$place/logs"
             mkdir "$ZOOCFGDIR"
@@ -54,6 +55,7 @@ final class FoldersTest {
     void allScriptsWorkInAFolderOfAnyName() throws IOException {
         String said = Flavor.withTestJvmFlags(Command.of("bash", "-c", ALL_SCRIPTS))
                 .with("ARCHIVE", Archive.file().toAbsolutePath().toString())
+                .with("CACHES", Archive.unpackedOnce().resolve("lib").toString())
                 .with("PORTS", Integer.toString(Ports.reserve(List.of(0, 1, 2))))
                 .in(testbed.directory())
                 .run()

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `quorate doctor` on servers of both flavors, running and dead.
 final class DoctorCommandTest {
     /// Overrides the tests' unlimited `maxClientCnxns`, which the doctor would report.
-    private static final Map<String, String> SETTINGS = Map.of("snapCount", "200", "maxClientCnxns", "60");
+    private static final Map<String, String> SETTINGS = Map.of("snapCount", "1000", "maxClientCnxns", "60");
 
     @RegisterExtension
     final Testbed testbed = new Testbed();
@@ -41,7 +41,7 @@ final class DoctorCommandTest {
     private static Ensemble filled(Ensemble ensemble) throws Exception {
         ensemble.start();
         try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 300);
+            Flood.create(client.zk(), "/flood", 1500);
         }
         return ensemble;
     }

@@ -26,14 +26,22 @@ public class FrameSocket implements AutoCloseable {
     private final int timeoutMillis;
 
     public FrameSocket(int port, int timeoutMillis) throws IOException {
+        this(connect(port, timeoutMillis), timeoutMillis);
+    }
+
+    public FrameSocket(Socket connected, int timeoutMillis) throws IOException {
         this.timeoutMillis = timeoutMillis;
-        socket = new Socket();
-        // A failure closes the socket.
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMillis);
+        socket = connected;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(timeoutMillis);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         out = socket.getOutputStream();
+    }
+
+    private static Socket connect(int port, int timeoutMillis) throws IOException {
+        var socket = new Socket();
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMillis);
+        return socket;
     }
 
     /// Sends them in one write. A closed connection shows at the next `receive`.

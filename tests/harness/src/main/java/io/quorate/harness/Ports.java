@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class Ports {
     /// Reserves the ports at these offsets from the returned one, for programs that derive ports from a base port.
     public static int reserve(List<Integer> offsets) {
         try {
-            return reserve(FIRST, LAST, offsets);
+            return reserve(FIRST, LAST - Collections.max(offsets), offsets);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot reserve a port", e);
         }

@@ -29,9 +29,14 @@ public final class Server implements AutoCloseable {
     /// @throws io.quorate.storage.StorageFailure if the directories cannot be used
     /// @throws StartFailedException if a port is in use
     public static Server start(ServerConfig config, IntConsumer halt) {
+        return start(config, ServerTiming.DEFAULT, halt);
+    }
+
+    static Server start(ServerConfig config, ServerTiming timing, IntConsumer halt) {
         ShutdownSequence shutdown = new ShutdownSequence();
         try {
-            return new Server(shutdown, new ServerAssembly(config, new FatalErrorHandler(halt), shutdown).assemble());
+            return new Server(
+                    shutdown, new ServerAssembly(config, timing, new FatalErrorHandler(halt), shutdown).assemble());
         } catch (RuntimeException e) {
             shutdown.stop();
             if (e instanceof ComponentStartException failure) {

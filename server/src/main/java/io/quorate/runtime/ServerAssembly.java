@@ -67,11 +67,13 @@ final class ServerAssembly {
     private static final Duration SNAPSHOT_STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final ServerConfig config;
+    private final ServerTiming timing;
     private final FatalErrorHandler fatalErrors;
     private final ShutdownSequence shutdown;
 
-    ServerAssembly(ServerConfig config, FatalErrorHandler fatalErrors, ShutdownSequence shutdown) {
+    ServerAssembly(ServerConfig config, ServerTiming timing, FatalErrorHandler fatalErrors, ShutdownSequence shutdown) {
         this.config = config;
+        this.timing = timing;
         this.fatalErrors = fatalErrors;
         this.shutdown = shutdown;
     }
@@ -158,7 +160,9 @@ final class ServerAssembly {
                 stats::status,
                 recentEvents::connectedPeers,
                 stats.leaderChanges(),
-                clients);
+                clients,
+                timing.handOverTimeout(),
+                timing.replyTimeout());
         shutdown.add(graceful::answerRequests);
         // The console closes its sessions while requests are still read, unless it would wait for a leader.
         shutdown.add(() -> {
@@ -193,7 +197,7 @@ final class ServerAssembly {
     private void watchFile(Consumer<ConfigReload> onReload) {
         if (config.file() != null) {
             ConfigFileWatcher file = new ConfigFileWatcher(config.file(), onReload);
-            new BackgroundTimer("configuration", shutdown).repeat(ConfigFileWatcher.POLL_INTERVAL, file::poll);
+            new BackgroundTimer("configuration", shutdown).repeat(timing.configPollInterval(), file::poll);
         }
     }
 

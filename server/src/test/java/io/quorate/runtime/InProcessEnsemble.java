@@ -22,7 +22,7 @@ public final class InProcessEnsemble implements AutoCloseable {
             tickTime=10000
             initLimit=10
             syncLimit=10
-            leaderTimeoutMillis=0
+            leaderTimeoutMillis=30000
             maxClientHoldMillis=600000
             maxSessionTimeout=600000
             forceSync=no

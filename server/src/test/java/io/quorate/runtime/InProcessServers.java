@@ -7,6 +7,7 @@ import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.TestConfigs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -17,6 +18,10 @@ public final class InProcessServers implements AutoCloseable {
     /// Comes before the settings of a test, which may override it.
     static final String DEFAULTS = "clientPort=0\nadmin.serverPort=0\npreAllocSize=64\n";
 
+    /// A busy machine cuts no graceful stop short, and a changed file is noticed at once.
+    private static final ServerTiming TIMING =
+            new ServerTiming(Eventually.TIMEOUT, Eventually.TIMEOUT, Duration.ofMillis(100));
+
     /// The system properties that the servers see.
     final Properties system = new Properties();
 
@@ -25,7 +30,7 @@ public final class InProcessServers implements AutoCloseable {
 
     /// @param directory holds the zoo.cfg and the data
     Server start(Path directory, String settings) throws IOException, InvalidConfigException {
-        Server server = Server.start(TestConfigs.read(directory, DEFAULTS + settings, system), exitCodes::add);
+        Server server = Server.start(TestConfigs.read(directory, DEFAULTS + settings, system), TIMING, exitCodes::add);
         servers.add(server);
         return server;
     }

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
 /// Kubernetes swaps whole directories behind a symbolic link.
 public final class ConfigFileWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileWatcher.class);
-    public static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final Path file;
     private final Consumer<ConfigReload> onReload;

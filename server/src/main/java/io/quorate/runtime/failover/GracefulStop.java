@@ -18,17 +18,13 @@ import org.slf4j.LoggerFactory;
 public final class GracefulStop {
     private static final Logger LOG = LoggerFactory.getLogger(GracefulStop.class);
 
-    /// Allows for a follower that runs ZooKeeper, which joins the successor only after an election.
-    private static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
-
-    /// Allows for a quick election, if the requests are held.
-    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(500);
-
     private final ServerId self;
     private final Supplier<Status> status;
     private final Supplier<Collection<ServerId>> connectedPeers;
     private final LeaderChanges leaderChanges;
     private final ClientListener clients;
+    private final Duration handOverTimeout;
+    private final Duration replyTimeout;
 
     /// A server hands over only once. Otherwise two stopping servers could pass the leadership back and forth.
     private boolean hasHandedOver;
@@ -40,12 +36,16 @@ public final class GracefulStop {
             Supplier<Status> status,
             Supplier<Collection<ServerId>> connectedPeers,
             LeaderChanges leaderChanges,
-            ClientListener clients) {
+            ClientListener clients,
+            Duration handOverTimeout,
+            Duration replyTimeout) {
         this.self = self;
         this.status = status;
         this.connectedPeers = connectedPeers;
         this.leaderChanges = leaderChanges;
         this.clients = clients;
+        this.handOverTimeout = handOverTimeout;
+        this.replyTimeout = replyTimeout;
     }
 
     /// If this server leads, passes the leadership on, and waits until the ensemble no longer needs this server. If no
@@ -54,7 +54,7 @@ public final class GracefulStop {
         if (hasHandedOver) {
             return;
         }
-        long deadlineNanos = System.nanoTime() + HAND_OVER_TIMEOUT.toNanos();
+        long deadlineNanos = System.nanoTime() + handOverTimeout.toNanos();
         boolean inTime = Waiting.until(deadlineNanos, () -> !isBecomingLeader(status.get()));
         Status before = status.get();
         if (inTime && before.state() == ServerState.LEADING && isQuorumWithoutSelf(before, before.inSync())) {
@@ -64,7 +64,7 @@ public final class GracefulStop {
         }
         if (!inTime) {
             hasHandedOver = true;
-            LOG.warn("Stopping although the handover is not complete after {} ms", HAND_OVER_TIMEOUT.toMillis());
+            LOG.warn("Stopping although the handover is not complete after {} ms", handOverTimeout.toMillis());
         }
     }
 
@@ -94,12 +94,12 @@ public final class GracefulStop {
     /// Stops reading requests, and waits for the replies to those that were read.
     public void answerRequests() throws InterruptedException {
         clients.stopReading();
-        long deadlineNanos = System.nanoTime() + REPLY_TIMEOUT.toNanos();
+        long deadlineNanos = System.nanoTime() + replyTimeout.toNanos();
         if (!Waiting.until(deadlineNanos, () -> clients.requestsInFlight() == 0 || !canAnswer(status.get()))) {
             LOG.info(
                     "Stopping although {} requests are unanswered after {} ms",
                     clients.requestsInFlight(),
-                    REPLY_TIMEOUT.toMillis());
+                    replyTimeout.toMillis());
         }
         // A leader that stops at the same time may have chosen this server as its successor meanwhile.
         handOver();

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A stopping server limits its waits. A stall of the machine can therefore spoil an attempt, which is then repeated.
 @Timeout(120)
 final class GracefulStopTest {
     private static final int WRITES_IN_FLIGHT = 20;
@@ -30,55 +29,50 @@ final class GracefulStopTest {
     Path directory;
 
     @Test
-    void stoppingLeaderHandsOverBeforeItClosesClients() {
-        Eventually.passes("an attempt without a stall", () -> {
-            try (var ensemble = new InProcessEnsemble(directory);
-                    RawClient leaving = ensemble.leader().connect();
-                    RawClient staying = ensemble.followers().getFirst().connect()) {
-                Member leader = ensemble.leader();
-                List<Member> others = ensemble.followers();
-                long epoch = leader.server().status().epoch();
+    void stoppingLeaderHandsOverBeforeItClosesClients() throws Exception {
+        try (var ensemble = new InProcessEnsemble(directory);
+                RawClient leaving = ensemble.leader().connect();
+                RawClient staying = ensemble.followers().getFirst().connect()) {
+            Member leader = ensemble.leader();
+            List<Member> others = ensemble.followers();
+            long epoch = leader.server().status().epoch();
 
-                Thread stop = Thread.ofPlatform().start(leader.server()::close);
-                assertThatThrownBy(leaving::readFrame).isInstanceOf(EOFException.class);
-                List<Status> atClose =
-                        others.stream().map(other -> other.server().status()).toList();
-                stop.join();
+            Thread stop = Thread.ofPlatform().start(leader.server()::close);
+            assertThatThrownBy(leaving::readFrame).isInstanceOf(EOFException.class);
+            List<Status> atClose =
+                    others.stream().map(other -> other.server().status()).toList();
+            stop.join();
 
-                assertThat(atClose).allSatisfy(status -> {
-                    assertThat(status.epoch()).isEqualTo(epoch + 1);
-                    assertThat(status.leader()).isNotNull().isNotEqualTo(new ServerId(leader.id()));
-                });
-                staying.send(write(1));
-                assertThat(xid(staying.readFrame())).isEqualTo(1);
-                assertThat(others.getFirst().metric("held_connections_kept")).isEqualTo(1);
-                assertThat(others.getFirst().metric("cnt_client_hold_time")).isEqualTo(1);
-            }
-        });
+            assertThat(atClose).allSatisfy(status -> {
+                assertThat(status.epoch()).isEqualTo(epoch + 1);
+                assertThat(status.leader()).isNotNull().isNotEqualTo(new ServerId(leader.id()));
+            });
+            staying.send(write(1));
+            assertThat(xid(staying.readFrame())).isEqualTo(1);
+            assertThat(others.getFirst().metric("held_connections_kept")).isEqualTo(1);
+            assertThat(others.getFirst().metric("cnt_client_hold_time")).isEqualTo(1);
+        }
     }
 
     @Test
-    void stoppingServerAnswersEveryWriteThatTakesEffect() {
-        Eventually.passes("an attempt without a stall", () -> {
-            try (var ensemble = new InProcessEnsemble(directory);
-                    RawClient client = ensemble.leader().connect()) {
-                Member leader = ensemble.leader();
-                Member other = ensemble.followers().getFirst();
-                FutureTask<Integer> answered = new FutureTask<>(() -> writeUntilClosed(client));
-                Thread.ofPlatform().start(answered);
-                Eventually.holds(
-                        "writes flow", () -> other.server().status().zxid().counter() > WRITES_IN_FLIGHT);
+    void stoppingServerAnswersEveryWriteThatTakesEffect() throws Exception {
+        try (var ensemble = new InProcessEnsemble(directory);
+                RawClient client = ensemble.leader().connect()) {
+            Member leader = ensemble.leader();
+            Member other = ensemble.followers().getFirst();
+            FutureTask<Integer> answered = new FutureTask<>(() -> writeUntilClosed(client));
+            Thread.ofPlatform().start(answered);
+            Eventually.holds("writes flow", () -> other.server().status().zxid().counter() > WRITES_IN_FLIGHT);
 
-                leader.server().close();
+            leader.server().close();
 
-                try (RawClient checker = other.connect()) {
-                    checker.send(write(1));
-                    ByteBuffer reply = ByteBuffer.wrap(checker.readFrame());
-                    // The reply's header has 16 bytes, and the stat has four longs before the version.
-                    assertThat(reply.getInt(16 + 4 * Long.BYTES)).isEqualTo(answered.get() + 1);
-                }
+            try (RawClient checker = other.connect()) {
+                checker.send(write(1));
+                ByteBuffer reply = ByteBuffer.wrap(checker.readFrame());
+                // The reply's header has 16 bytes, and the stat has four longs before the version.
+                assertThat(reply.getInt(16 + 4 * Long.BYTES)).isEqualTo(answered.get() + 1);
             }
-        });
+        }
     }
 
     /// Returns the number of replies.
@@ -128,15 +122,13 @@ final class GracefulStopTest {
     }
 
     @Test
-    void allServersStopTogetherWithoutATimeout() {
-        Eventually.passes("an attempt without a stall", () -> {
-            try (var ensemble = new InProcessEnsemble(directory)) {
-                List<Member> followers = ensemble.followers();
-                List<Member> all = List.of(ensemble.leader(), followers.getFirst(), followers.getLast());
-                assertThat(CapturedLog.of(GracefulStop.class, () -> stopTogether(all)))
-                        .isEmpty();
-            }
-        });
+    void allServersStopTogetherWithoutATimeout() throws Exception {
+        try (var ensemble = new InProcessEnsemble(directory)) {
+            List<Member> followers = ensemble.followers();
+            List<Member> all = List.of(ensemble.leader(), followers.getFirst(), followers.getLast());
+            assertThat(CapturedLog.of(GracefulStop.class, () -> stopTogether(all)))
+                    .isEmpty();
+        }
     }
 
     private static void stopTogether(List<Member> members) {

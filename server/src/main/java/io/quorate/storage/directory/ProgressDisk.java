@@ -1,21 +1,25 @@
 package io.quorate.storage.directory;
 
 import io.quorate.storage.Disk;
-import java.io.Closeable;
+import io.quorate.storage.ForwardingDisk;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// A view of a disk that reports each completed read or change, so that slow work is not taken for a hang.
-///
-/// @param onProgress runs on the calling thread
-record ProgressDisk(Disk disk, Runnable onProgress) implements Disk {
+final class ProgressDisk extends ForwardingDisk {
+    private final Runnable onProgress;
+
+    /// @param onProgress runs on the calling thread
+    ProgressDisk(Disk disk, Runnable onProgress) {
+        super(disk);
+        this.onProgress = onProgress;
+    }
+
     @Override
     public InputStream read(Path file, long offset) throws IOException {
-        return new FilterInputStream(disk.read(file, offset)) {
+        return new FilterInputStream(super.read(file, offset)) {
             @Override
             public int read(byte[] bytes, int from, int length) throws IOException {
                 int read = in.read(bytes, from, length);
@@ -27,17 +31,17 @@ record ProgressDisk(Disk disk, Runnable onProgress) implements Disk {
 
     @Override
     public Output create(Path file) throws IOException {
-        return reporting(disk.create(file));
+        return reporting(super.create(file));
     }
 
     @Override
     public Output createLog(Path file) throws IOException {
-        return reporting(disk.createLog(file));
+        return reporting(super.createLog(file));
     }
 
     @Override
     public Output open(Path file, long offset) throws IOException {
-        return reporting(disk.open(file, offset));
+        return reporting(super.open(file, offset));
     }
 
     private Output reporting(Output output) {
@@ -47,50 +51,20 @@ record ProgressDisk(Disk disk, Runnable onProgress) implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        disk.rename(from, to);
+        super.rename(from, to);
         onProgress.run();
     }
 
     @Override
     public void delete(Path file) throws IOException {
-        disk.delete(file);
+        super.delete(file);
         onProgress.run();
     }
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        disk.syncDirectory(directory);
+        super.syncDirectory(directory);
         onProgress.run();
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return disk.exists(path);
-    }
-
-    @Override
-    public List<String> list(Path directory) throws IOException {
-        return disk.list(directory);
-    }
-
-    @Override
-    public long size(Path file) throws IOException {
-        return disk.size(file);
-    }
-
-    @Override
-    public long inode(Path file) throws IOException {
-        return disk.inode(file);
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        disk.createDirectories(directory);
-    }
-
-    @Override
-    public @Nullable Closeable lock(Path file) throws IOException {
-        return disk.lock(file);
     }
 
     private record ProgressOutput(Output output, Runnable onProgress) implements Output {

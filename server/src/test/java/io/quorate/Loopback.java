@@ -5,6 +5,7 @@ import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
@@ -25,6 +26,10 @@ public final class Loopback {
     /// An address on which no socket listens, and which no other test takes.
     public static InetSocketAddress vacant() {
         return at(Ports.reserve());
+    }
+
+    public static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     }
 
     public static Socket connect(int port) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.admin.words.FourLetterAnswers;
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -95,11 +96,10 @@ final class FourLetterWordsTest {
         try {
             assertThat(client.exists("/", false)).isNotNull();
             client.addAuthInfo("digest", "a:b".getBytes(UTF_8));
-            String reply;
-            do {
-                reply = ask(LOOPBACK, port, "cons");
-            } while (reply.contains("lop=EXIS"));
-            assertThat(reply).contains(",lcxid=0x1,");
+            Eventually.holds(
+                    "the auth packet is read",
+                    () -> !ask(LOOPBACK, port, "cons").contains("lop=EXIS"));
+            assertThat(ask(LOOPBACK, port, "cons")).contains(",lcxid=0x1,");
         } finally {
             client.close();
         }

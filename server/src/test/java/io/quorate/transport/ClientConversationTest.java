@@ -30,57 +30,53 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void messagesArriveInOrder() throws Exception {
         start(TestLimits.of());
-        RawClient client = connect();
-        ConnectionId connection = open(client);
-        listener.send(connection, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
-        listener.send(connection, pong(1));
-        listener.send(connection, pong(2));
+        Session client = session();
+        listener.send(client.id, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
+        listener.send(client.id, pong(1));
+        listener.send(client.id, pong(2));
         listener.flush();
-        listener.send(connection, pong(3));
+        listener.send(client.id, pong(3));
         listener.flush();
-        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(-1);
-        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(1);
-        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(2);
-        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(3);
+        assertThat(client.readXid()).isEqualTo(-1);
+        assertThat(client.readXid()).isEqualTo(1);
+        assertThat(client.readXid()).isEqualTo(2);
+        assertThat(client.readXid()).isEqualTo(3);
     }
 
     @Test
     void oneNotificationReachesAllItsWatchers() throws Exception {
         start(TestLimits.of());
-        RawClient first = connect();
-        RawClient second = connect();
+        Session first = session();
+        Session second = session();
         var notification = new ServerMessage.Notification(EventType.DATA_CHANGED, "/watched", new Zxid(9));
-        listener.send(open(first), notification);
-        ConnectionId other = open(second);
-        listener.send(other, notification);
-        listener.send(other, pong(1));
+        listener.send(first.id, notification);
+        listener.send(second.id, notification);
+        listener.send(second.id, pong(1));
         listener.flush();
         byte[] received = first.readFrame();
         assertThat(second.readFrame()).isEqualTo(received);
         ClientCodec.ReplyFrame frame = ClientCodec.readReply(received);
         assertThat(ClientCodec.readNotification(frame.zxid(), frame.body())).isEqualTo(notification);
-        assertThat(ClientCodec.readReply(second.readFrame()).xid()).isEqualTo(1);
+        assertThat(second.readXid()).isEqualTo(1);
     }
 
     @Test
     void closeDeliversAllEarlierMessages() throws Exception {
         start(TestLimits.of());
-        RawClient client = connect();
-        ConnectionId connection = open(client);
+        Session client = session();
         // The client keeps sending, so the server has unread input when it closes.
-        client.send(RawClient.request(1, PING));
-        mailbox.next(Event.ClientRequest.class);
+        client.submit(1, PING);
         byte[] large = new byte[3 << 20];
-        listener.send(connection, data(1, large));
-        listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
-        listener.send(connection, pong(2));
+        listener.send(client.id, data(1, large));
+        listener.closeConnection(client.id, DisconnectReason.CLOSED_BY_CLIENT, "");
+        listener.send(client.id, pong(2));
         client.send(RawClient.request(2, PING));
         listener.flush();
 
         assertThat(client.readFrame()).hasSizeGreaterThan(large.length);
         assertThat(client.isClosedSilently()).isTrue();
-        client.disconnect();
-        assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
+        client.close();
+        assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(client.id);
     }
 
     @Test
@@ -95,7 +91,7 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(ClientCodec.readConnectResponse(client.readFrame()).timeoutMillis())
                 .isZero();
         assertThat(client.isClosedSilently()).isTrue();
-        client.disconnect();
+        client.close();
         // The request after the handshake was not dispatched.
         mailbox.next(Event.ClientDisconnected.class);
     }
@@ -103,13 +99,11 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void aDisconnectIsReportedOnce() throws Exception {
         start(TestLimits.of());
-        ConnectionId connection;
-        try (RawClient client = new RawClient(port)) {
-            connection = open(client);
-        }
-        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
-        listener.send(connection, pong(1));
-        listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
+        Session client = session();
+        client.close();
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(client.id);
+        listener.send(client.id, pong(1));
+        listener.closeConnection(client.id, DisconnectReason.CLOSED_BY_CLIENT, "");
         listener.flush();
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();
@@ -118,13 +112,12 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void closingTheListenerReportsEveryConnection() throws Exception {
         start(TestLimits.of());
-        RawClient client = connect();
         RawClient silent = connect();
-        ConnectionId connection = open(client);
+        Session client = session();
         listener.close();
         assertThat(client.isClosedSilently()).isTrue();
         assertThat(silent.isClosedSilently()).isTrue();
-        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(client.id);
         assertThat(mailbox.nextIfAny()).isNull();
     }
 
@@ -133,24 +126,20 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void connectionsPerAddressAreLimited() throws Exception {
         start(TestLimits.of("maxClientCnxns=2"));
-        RawClient first = connect();
-        RawClient second = connect();
-        open(first);
-        open(second);
+        Session first = session();
+        session();
         RawClient third = connect();
         assertThat(third.isClosedSilently()).isTrue();
         assertThat(counter("connections_closed_too_many_from_address")).isOne();
-        first.disconnect();
+        first.close();
         mailbox.next(Event.ClientDisconnected.class);
-        RawClient fourth = connect();
-        open(fourth);
+        session();
     }
 
     @Test
     void totalConnectionsAreLimited() throws Exception {
         start(TestLimits.of("maxClientCnxns=0", "maxCnxns=1"));
-        RawClient first = connect();
-        open(first);
+        session();
         RawClient second = connect();
         assertThat(second.isClosedSilently()).isTrue();
     }
@@ -167,55 +156,49 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void requestsBeyondTheLimitWaitUntilHalfAreAnswered() throws Exception {
         start(TestLimits.perConnection(4));
-        RawClient client = connect();
-        RawClient other = connect();
-        ConnectionId connection = open(client);
+        Session client = session();
         byte[] requests = new byte[0];
         for (int xid = 1; xid <= 6; xid++) {
             requests = RawClient.concat(requests, RawClient.request(xid, PING));
         }
         client.send(requests);
         for (int xid = 1; xid <= 4; xid++) {
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(xid);
+            assertThat(nextRequest().xid()).isEqualTo(xid);
         }
-        open(other);
-        send(connection, pong(1));
+        session();
+        send(client.id, pong(1));
         assertThat(client.readFrame()).isNotEmpty();
         assertThat(mailbox.nextIfAny()).isNull();
-        send(connection, pong(2));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(5);
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(6);
+        send(client.id, pong(2));
+        assertThat(nextRequest().xid()).isEqualTo(5);
+        assertThat(nextRequest().xid()).isEqualTo(6);
     }
 
     @Test
     void whenTheServerIsFullEachConnectionStillHasOneRequest() throws Exception {
         start(TestLimits.of("globalOutstandingLimit=1"));
-        RawClient greedy = connect();
-        RawClient modest = connect();
-        ConnectionId connection = open(greedy);
-        open(modest);
+        Session greedy = session();
+        Session modest = session();
         greedy.send(RawClient.request(1, PING), RawClient.request(2, PING), RawClient.request(3, PING));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        assertThat(nextRequest().xid()).isEqualTo(1);
+        assertThat(nextRequest().xid()).isEqualTo(2);
         modest.send(RawClient.request(1, PING));
-        assertThat(mailbox.next(Event.ClientRequest.class).connection()).isNotEqualTo(connection);
-        send(connection, pong(1));
-        send(connection, pong(2));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
+        assertThat(nextRequest().connection()).isNotEqualTo(greedy.id);
+        send(greedy.id, pong(1));
+        send(greedy.id, pong(2));
+        assertThat(nextRequest().xid()).isEqualTo(3);
     }
 
     @Test
     void aSlowReaderIsClosed() throws Exception {
         start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1L << 30, 1 << 20)));
-        try (RawClient client = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            byte[] large = new byte[1 << 20];
-            // More than the limit and whatever the kernel buffers on both sides.
-            for (int i = 0; i < 64; i++) {
-                send(connection, data(1, large));
-            }
-            mailbox.next(Event.ClientDisconnected.class);
+        Session client = session();
+        byte[] large = new byte[1 << 20];
+        // More than the limit and whatever the kernel buffers on both sides.
+        for (int i = 0; i < 64; i++) {
+            send(client.id, data(1, large));
         }
+        mailbox.next(Event.ClientDisconnected.class);
         assertThat(counter("connections_closed_slow_reader")).isOne();
     }
 
@@ -224,68 +207,56 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void throttledConnectionsResumeWhenCapacityIsFree() throws Exception {
         start(TestLimits.of("request_throttle_max_requests=2"));
-        RawClient first = connect();
-        RawClient second = connect();
-        RawClient third = connect();
-        ConnectionId one = open(first);
-        ConnectionId two = open(second);
-        open(third);
-        first.send(RawClient.request(1, PING));
-        mailbox.next(Event.ClientRequest.class);
-        second.send(RawClient.request(2, PING));
-        mailbox.next(Event.ClientRequest.class);
+        Session first = session();
+        Session second = session();
+        Session third = session();
+        first.submit(1, PING);
+        second.submit(2, PING);
         third.send(RawClient.request(3, PING));
         awaitWaits(1);
         assertThat(mailbox.nextIfAny()).isNull();
-        send(one, pong(1));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
+        send(first.id, pong(1));
+        assertThat(nextRequest().xid()).isEqualTo(3);
         // A disconnect also frees capacity.
         first.send(RawClient.request(4, PING));
         awaitWaits(2);
-        second.disconnect();
-        assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(two);
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
+        second.close();
+        assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(second.id);
+        assertThat(nextRequest().xid()).isEqualTo(4);
     }
 
     @Test
     void requestsThatWaitTooLongAreThrottledExceptPings() throws Exception {
         start(TestLimits.of("request_throttle_max_requests=1", "throttled_op_wait_time=1"));
-        RawClient first = connect();
-        RawClient second = connect();
-        RawClient third = connect();
-        ConnectionId one = open(first);
-        ConnectionId two = open(second);
-        open(third);
-        first.send(RawClient.request(1, PING));
-        mailbox.next(Event.ClientRequest.class);
+        Session first = session();
+        Session second = session();
+        Session third = session();
+        first.submit(1, PING);
         second.send(RawClient.request(2, new Request.Watchable(OpCode.EXISTS, "/a", false)));
         awaitWaits(1);
         third.send(RawClient.request(3, PING));
         awaitWaits(2);
         assertThat(mailbox.nextIfAny(20)).isNull();
-        send(one, pong(1));
-        assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(new Request.Throttled(OpCode.EXISTS));
-        send(two, pong(2));
-        assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(PING);
+        send(first.id, pong(1));
+        assertThat(nextRequest().request()).isEqualTo(new Request.Throttled(OpCode.EXISTS));
+        send(second.id, pong(2));
+        assertThat(nextRequest().request()).isEqualTo(PING);
         assertThat(counter("throttled_ops")).isEqualTo(1);
     }
 
     @Test
     void largeRequestsWaitUntilThereIsRoomForThem() throws Exception {
         start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
-        RawClient first = connect();
-        RawClient second = connect();
-        ConnectionId one = open(first);
-        open(second);
+        Session first = session();
+        Session second = session();
         Request large = new Request.SetData("/a", new byte[200_000], -1);
-        first.send(RawClient.request(1, large));
-        mailbox.next(Event.ClientRequest.class);
+        first.submit(1, large);
         second.send(Arrays.copyOf(RawClient.request(2, large), 1000));
         awaitWaits(1);
         second.send(Arrays.copyOfRange(RawClient.request(2, large), 1000, 200_030));
         assertThat(mailbox.nextIfAny(20)).isNull();
-        send(one, pong(1));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        send(first.id, pong(1));
+        assertThat(nextRequest().xid()).isEqualTo(2);
     }
 
     @Test
@@ -294,47 +265,39 @@ final class ClientConversationTest extends ClientPortFixture {
         var taken = new CompletableFuture<Boolean>();
         mailbox.holdUntil(taken);
         byte[] large = RawClient.request(1, new Request.SetData("/a", new byte[200_000], -1));
-        try (RawClient first = new RawClient(port)) {
-            open(first);
-            first.send(large);
-            mailbox.next(Event.ClientRequest.class);
-        }
+        Session first = session();
+        first.send(large);
+        nextRequest();
+        first.close();
         mailbox.nextOf(Event.ClientDisconnected.class);
-        RawClient second = connect();
-        open(second);
+        Session second = session();
         second.send(large);
         assertThat(mailbox.nextIfAny(200)).isNull();
         taken.complete(true);
-        mailbox.next(Event.ClientRequest.class);
+        nextRequest();
     }
 
     @Test
     void largeRequestsBeyondTheOperatorsLimitAreClosed() throws Exception {
         start(TestLimits.of("largeRequestThreshold=1000", "largeRequestMaxBytes=3000"));
-        RawClient first = connect();
-        RawClient second = connect();
-        ConnectionId one = open(first);
-        open(second);
-        first.send(RawClient.request(1, new Request.SetData("/a", new byte[2000], -1)));
-        mailbox.next(Event.ClientRequest.class);
-        second.send(RawClient.request(2, new Request.SetData("/a", new byte[500], -1)));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        Session first = session();
+        Session second = session();
+        first.submit(1, new Request.SetData("/a", new byte[2000], -1));
+        second.submit(2, new Request.SetData("/a", new byte[500], -1));
         second.send(RawClient.request(3, new Request.SetData("/a", new byte[2000], -1)));
         assertThat(second.isClosedSilently()).isTrue();
         assertThat(counter("connections_closed_too_large_requests")).isOne();
         mailbox.nextOf(Event.ClientDisconnected.class);
-        send(one, pong(1));
+        send(first.id, pong(1));
         first.readFrame();
-        first.send(RawClient.request(4, new Request.SetData("/a", new byte[2000], -1)));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
+        first.submit(4, new Request.SetData("/a", new byte[2000], -1));
     }
 
     @Test
     void aHandshakeWithoutTokensIsRejected() throws Exception {
         start(TestLimits.of("connection_throttle_tokens=1", "connection_throttle_fill_time=2000000000"));
-        RawClient first = connect();
         RawClient second = connect();
-        open(first);
+        session();
         second.send(RawClient.handshake());
         assertThat(second.isClosedSilently()).isTrue();
         assertThat(mailbox.nextIfAny()).isNull();
@@ -345,38 +308,32 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void unreadRepliesOfAllClientsShareOneLimit() throws Exception {
         start(TestLimits.of(new TransportSettings.Memory(1L << 30, 4 << 20, 1 << 20)));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port);
-                RawClient reader = new RawClient(port)) {
-            ConnectionId one = open(first);
-            ConnectionId two = open(second);
-            ConnectionId three = open(reader);
-            byte[] large = new byte[1 << 20];
-            for (int i = 0; i < 64; i++) {
-                send(one, data(1, large));
-                send(two, data(1, large));
-            }
-            mailbox.next(Event.ClientDisconnected.class);
-            send(three, pong(7));
-            assertThat(ClientCodec.readReply(reader.readFrame()).xid()).isEqualTo(7);
+        Session first = session();
+        Session second = session();
+        Session reader = session();
+        byte[] large = new byte[1 << 20];
+        for (int i = 0; i < 64; i++) {
+            send(first.id, data(1, large));
+            send(second.id, data(1, large));
         }
+        mailbox.next(Event.ClientDisconnected.class);
+        send(reader.id, pong(7));
+        assertThat(reader.readXid()).isEqualTo(7);
         assertThat(counter("connections_closed_slow_reader")).isPositive();
     }
 
     @Test
     void largerRepliesAllowFewerRequestsInFlight() throws Exception {
         start(TestLimits.of());
-        RawClient client = connect();
-        ConnectionId connection = open(client);
-        client.send(RawClient.request(1, PING));
-        mailbox.next(Event.ClientRequest.class);
-        send(connection, data(1, new byte[5 << 20]));
+        Session client = session();
+        client.submit(1, PING);
+        send(client.id, data(1, new byte[5 << 20]));
         client.readFrame();
         client.send(RawClient.request(2, PING), RawClient.request(3, PING));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        assertThat(nextRequest().xid()).isEqualTo(2);
         assertThat(mailbox.nextIfAny(20)).isNull();
-        send(connection, pong(2));
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
+        send(client.id, pong(2));
+        assertThat(nextRequest().xid()).isEqualTo(3);
     }
 
     // ---- statistics
@@ -384,13 +341,10 @@ final class ClientConversationTest extends ClientPortFixture {
     @Test
     void tableShowsTheTraffic() throws Exception {
         start(TestLimits.of());
-        RawClient client = connect();
-        ConnectionId connection = open(client);
-        client.send(RawClient.request(11, PING));
-        mailbox.next(Event.ClientRequest.class);
-        client.send(RawClient.request(12, new Request.Watchable(OpCode.EXISTS, "/a", false)));
-        mailbox.next(Event.ClientRequest.class);
-        send(connection, pong(11));
+        Session client = session();
+        client.submit(11, PING);
+        client.submit(12, new Request.Watchable(OpCode.EXISTS, "/a", false));
+        send(client.id, pong(11));
         client.readFrame();
 
         Connections table = listener.table();

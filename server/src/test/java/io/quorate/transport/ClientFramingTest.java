@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.quorate.Loopback;
 import io.quorate.model.OpCode;
@@ -11,12 +12,17 @@ import io.quorate.replica.Event;
 import io.quorate.transport.clients.FourLetterWords;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sockets send valid and invalid bytes, and the inbox shows what was decoded.
@@ -51,17 +57,15 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @Test
     void requestsMayArriveByteByByte() throws Exception {
-        RawClient client = connect();
-        open(client);
+        Session client = session();
         byte[] requests = RawClient.concat(
                 RawClient.framed(new RequestHeader(1, 4), new GetDataRequest("/a", true)),
                 RawClient.framed(new RequestHeader(2, 4), new GetDataRequest("/b", false)));
         for (byte one : requests) {
             client.send(new byte[] {one});
         }
-        assertThat(mailbox.next(Event.ClientRequest.class).request())
-                .isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/a", true));
-        Event.ClientRequest second = mailbox.next(Event.ClientRequest.class);
+        assertThat(nextRequest().request()).isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/a", true));
+        Event.ClientRequest second = nextRequest();
         assertThat(second.request()).isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/b", false));
         assertThat(second.xid()).isEqualTo(2);
     }
@@ -78,8 +82,8 @@ final class ClientFramingTest extends ClientPortFixture {
         mailbox.next(Event.ClientHandshake.class);
 
         send(connection, SESSION);
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
-        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        assertThat(nextRequest().xid()).isEqualTo(1);
+        assertThat(nextRequest().xid()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -95,25 +99,23 @@ final class ClientFramingTest extends ClientPortFixture {
     @ParameterizedTest
     @ValueSource(ints = {-1, MAX_FRAME_BYTES + 1})
     void impossibleLaterLengthClosesAndIsReportedOnce(int length) throws Exception {
-        RawClient client = connect();
-        ConnectionId connection = open(client);
+        Session client = session();
         client.send(RawClient.length(length));
         assertThat(client.isClosedSilently()).isTrue();
-        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(client.id);
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();
     }
 
     @Test
     void frameOfTheMaximumLengthIsDispatched() throws Exception {
-        RawClient client = connect();
-        open(client);
+        Session client = session();
         // xid and op code, path and version, and as much data as is left.
         byte[] data = new byte[MAX_FRAME_BYTES - 8 - 4 - 2 - 4 - 4];
         byte[] frame = RawClient.request(1, new Request.SetData("/a", data, -1));
         assertThat(frame).hasSize(4 + MAX_FRAME_BYTES);
         client.send(frame);
-        assertThat(mailbox.next(Event.ClientRequest.class).request())
+        assertThat(nextRequest().request())
                 .isInstanceOfSatisfying(
                         Request.SetData.class,
                         received -> assertThat(received.data()).hasSize(data.length));
@@ -131,8 +133,7 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @Test
     void frameWithoutARequestHeaderCloses() throws Exception {
-        RawClient client = connect();
-        open(client);
+        Session client = session();
         client.send(RawClient.framed(new byte[7]));
         assertThat(client.isClosedSilently()).isTrue();
         mailbox.next(Event.ClientDisconnected.class);
@@ -140,29 +141,31 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @Test
     void malformedBodyIsDispatchedAndDoesNotClose() throws Exception {
-        RawClient client = connect();
-        open(client);
+        Session client = session();
         client.send(RawClient.framed(new RequestHeader(7, OpCode.GET_DATA.code())));
-        Event.ClientRequest received = mailbox.next(Event.ClientRequest.class);
+        Event.ClientRequest received = nextRequest();
         assertThat(received.xid()).isEqualTo(7);
         assertThat(received.request()).isInstanceOf(Request.Malformed.class);
     }
 
     // ---- four-letter words
 
-    @Test
-    void wordIsAnsweredAndTheConnectionEnded() throws Exception {
-        RawClient client = connect();
-        client.send("ruok");
-        assertThat(client.readToTheEnd()).isEqualTo("imok");
+    static Stream<Arguments> words() {
+        return Stream.of(
+                argumentSet("in one piece", List.of("ruok"), "imok"),
+                argumentSet("in pieces with trailing bytes", List.of("sr", "vr\r\n and more"), "Connections: 1\n"),
+                argumentSet("with a numeric argument", List.of("stmk", "\0\0\0\0", "\0\0\1\62"), "306"),
+                argumentSet("telnet's interrupt", List.of("\377\364\377\375"), "bye"));
     }
 
-    @Test
-    void wordMayArriveInPiecesWithTrailingBytes() throws Exception {
+    @ParameterizedTest
+    @MethodSource("words")
+    void wordIsAnsweredAndTheConnectionEnded(List<String> pieces, String reply) throws Exception {
         RawClient client = connect();
-        client.send("sr");
-        client.send("vr\r\n and more");
-        assertThat(client.readToTheEnd()).isEqualTo("Connections: 1\n");
+        for (String piece : pieces) {
+            client.send(piece.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        assertThat(client.readToTheEnd()).isEqualTo(reply);
     }
 
     @Test
@@ -174,22 +177,6 @@ final class ClientFramingTest extends ClientPortFixture {
     }
 
     @Test
-    void aWordMayHaveANumericArgument() throws Exception {
-        RawClient client = connect();
-        client.send("stmk");
-        client.send(RawClient.length(0));
-        client.send(RawClient.length(306));
-        assertThat(client.readToTheEnd()).isEqualTo("306");
-    }
-
-    @Test
-    void telnetInterruptIsAWordToo() throws Exception {
-        RawClient client = connect();
-        client.send(RawClient.length(0xfff4fffd));
-        assertThat(client.readToTheEnd()).isEqualTo("bye");
-    }
-
-    @Test
     void unknownWordClosesWithoutAReply() throws Exception {
         RawClient client = connect();
         client.send("what");
@@ -198,8 +185,7 @@ final class ClientFramingTest extends ClientPortFixture {
 
     @Test
     void wordInASessionIsOnlyALength() throws Exception {
-        RawClient client = connect();
-        open(client);
+        Session client = session();
         client.send("ruok");
         assertThat(client.isClosedSilently()).isTrue();
     }
@@ -216,10 +202,7 @@ final class ClientFramingTest extends ClientPortFixture {
     @Test
     void addressMayBeAName() throws Exception {
         int named = listener.defaultPort().open(InetSocketAddress.createUnresolved("localhost", 0));
-        try (RawClient client = new RawClient(named)) {
-            client.send("ruok");
-            assertThat(client.readToTheEnd()).isEqualTo("imok");
-        }
+        assertThat(Loopback.exchange(named, "ruok")).isEqualTo("imok");
     }
 
     @Test

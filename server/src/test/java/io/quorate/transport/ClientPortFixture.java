@@ -1,11 +1,15 @@
 package io.quorate.transport;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.Loopback;
+import io.quorate.Opened;
 import io.quorate.metrics.Total;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
@@ -17,10 +21,8 @@ import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
 /// A client port for which the test plays the replica, and the clients that are connected to it.
 public abstract class ClientPortFixture {
@@ -29,8 +31,11 @@ public abstract class ClientPortFixture {
             new ServerMessage.Handshake(new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false));
 
     protected final Mailbox mailbox = new Mailbox();
-    protected final SocketLoops loops = new SocketLoops(1);
-    private final List<RawClient> clients = new ArrayList<>();
+
+    @AutoClose
+    private final Opened opened = new Opened();
+
+    protected final SocketLoops loops = opened.add(new SocketLoops(1));
 
     @SuppressWarnings("NullAway.Init")
     protected ClientListener listener;
@@ -42,33 +47,45 @@ public abstract class ClientPortFixture {
     }
 
     protected void start(TransportSettings settings, Inbox inbox, FourLetterWords words) {
-        listener = new ClientListener(loops, settings, Encryption.NONE, inbox, words);
+        listener = opened.add(new ClientListener(loops, settings, Encryption.NONE, inbox, words));
         port = listener.defaultPort().open(Loopback.ANY_PORT);
-    }
-
-    @AfterEach
-    protected void closeAll() throws IOException {
-        for (RawClient client : clients) {
-            client.close();
-        }
-        listener.close();
-        loops.close();
     }
 
     /// Connects a client, which is closed after the test.
     protected RawClient connect() throws IOException {
-        RawClient client = new RawClient(port);
-        clients.add(client);
-        return client;
+        return opened.add(new RawClient(port));
     }
 
-    /// Completes the handshake of a new session.
-    protected ConnectionId open(RawClient client) throws IOException, InterruptedException {
-        client.send(RawClient.handshake());
-        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-        send(connection, SESSION);
-        client.readFrame();
-        return connection;
+    /// Connects a client, and completes the handshake of a new session.
+    protected Session session() throws IOException, InterruptedException {
+        return opened.add(new Session());
+    }
+
+    /// A client with a session.
+    protected final class Session extends RawClient {
+        public final ConnectionId id;
+
+        private Session() throws IOException, InterruptedException {
+            super(port);
+            send(handshake());
+            id = mailbox.next(Event.ClientHandshake.class).connection();
+            ClientPortFixture.this.send(id, SESSION);
+            readFrame();
+        }
+
+        /// Sends a request, which must be the next event for the replica.
+        public void submit(int xid, Request request) throws IOException, InterruptedException {
+            send(request(xid, request));
+            assertThat(nextRequest().xid()).isEqualTo(xid);
+        }
+
+        public int readXid() throws IOException {
+            return ClientCodec.readReply(readFrame()).xid();
+        }
+    }
+
+    protected Event.ClientRequest nextRequest() throws InterruptedException {
+        return mailbox.next(Event.ClientRequest.class);
     }
 
     protected void send(ConnectionId connection, ServerMessage message) {

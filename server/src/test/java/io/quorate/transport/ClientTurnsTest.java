@@ -13,11 +13,9 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.BrokenBarrierException;
-import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,17 +42,17 @@ final class ClientTurnsTest extends ClientPortFixture {
         for (int i = 0; i < CLIENTS; i++) {
             connectAndWarmUp();
         }
-        CyclicBarrier pause = new CyclicBarrier(2);
+        Phaser pause = new Phaser(2);
         loops.forClients().execute(() -> {
-            await(pause);
-            await(pause);
+            pause.arriveAndAwaitAdvance();
+            pause.arriveAndAwaitAdvance();
         });
-        await(pause);
+        pause.arriveAndAwaitAdvance();
         for (RawClient client : clients) {
             client.send(manyRequests());
         }
         senders.clear();
-        await(pause);
+        pause.arriveAndAwaitAdvance();
 
         Set<ConnectionId> received = new HashSet<>();
         int requests = 0;
@@ -69,14 +67,6 @@ final class ClientTurnsTest extends ClientPortFixture {
         byte[][] requests = new byte[REQUESTS][];
         Arrays.fill(requests, RawClient.request(1, PING));
         return RawClient.concat(requests);
-    }
-
-    private static void await(CyclicBarrier barrier) {
-        try {
-            barrier.await(Loopback.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private void connectAndWarmUp() throws IOException {

@@ -9,30 +9,17 @@ import io.quorate.model.ServerId;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.election.ElectionPort;
-import io.quorate.transport.quorum.QuorumPort;
-import io.quorate.transport.quorum.QuorumSettings;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Addresses that can be bound only later, and servers whose addresses change at runtime.
-final class MovingPortsTest {
+final class MovingPortsTest extends QuorumPortFixture {
     private static final InetSocketAddress UNKNOWN = InetSocketAddress.createUnresolved("no-such-host.invalid", 3888);
-
-    private final List<AutoCloseable> opened = new ArrayList<>();
-
-    @AfterEach
-    void close() throws Exception {
-        for (AutoCloseable resource : opened) {
-            resource.close();
-        }
-    }
 
     @Test
     void oneAddressIsEnoughToBeginWith() throws Exception {
@@ -40,7 +27,7 @@ final class MovingPortsTest {
         InetSocketAddress late = Loopback.vacant();
         InetSocketAddress early = Loopback.vacant();
         try (ServerSocket _ = new ServerSocket(late.getPort(), 1, late.getAddress())) {
-            ElectionPort two = election(2, List.of(UNKNOWN, late, early), mailbox);
+            ElectionPort two = opened.add(RawPeer.port(2, mailbox, UNKNOWN, late, early));
             assertThat(two.start()).isEqualTo(early.getPort());
             assertReachable(mailbox, early);
         }
@@ -109,24 +96,15 @@ final class MovingPortsTest {
 
     @Test
     void learnersStayWhenTheirLeaderMoves() throws Exception {
-        Mailbox leaders = new Mailbox();
-        Mailbox learners = new Mailbox();
-        SocketLoops loops = new SocketLoops(1);
         InetSocketAddress before = Loopback.vacant();
         InetSocketAddress after = Loopback.vacant();
-        QuorumPort leader = quorum(loops, before, leaders);
-        QuorumPort learner = quorum(loops, Loopback.vacant(), learners);
-        opened.add(loops);
+        leader.listenAt(List.of(before), List.of());
         leader.acceptLearners(true);
-        learner.dial(new LinkId(-1), List.of(before), Loopback.TIMEOUT_MILLIS);
-        learners.next(Event.LeaderConnected.class);
-        leaders.next(Event.LearnerConnected.class);
+        connect(new LinkId(-1), before);
 
         leader.listenAt(List.of(after), List.of());
         assertThat(Loopback.accepts(before.getPort())).isFalse();
-        learner.dial(new LinkId(-2), List.of(after), Loopback.TIMEOUT_MILLIS);
-        assertThat(learners.next(Event.LeaderConnected.class).link()).isEqualTo(new LinkId(-2));
-        leaders.next(Event.LearnerConnected.class);
+        connect(new LinkId(-2), after);
 
         leader.acceptLearners(false);
         assertThat(Loopback.accepts(after.getPort())).isFalse();
@@ -138,23 +116,9 @@ final class MovingPortsTest {
 
     // ---- helpers
 
-    private QuorumPort quorum(SocketLoops loops, InetSocketAddress address, Mailbox mailbox) {
-        QuorumPort port = new QuorumPort(loops, QuorumSettings.listeningOn(address), PeerSecurity.NONE, mailbox, _ -> {
-            throw new IllegalStateException("nobody sends a snapshot");
-        });
-        opened.add(port);
-        return port;
-    }
-
     private ElectionPort started(long id, InetSocketAddress address, Mailbox mailbox) {
-        ElectionPort port = election(id, List.of(address), mailbox);
+        ElectionPort port = opened.add(RawPeer.port(id, mailbox, address));
         int _ = port.start();
-        return port;
-    }
-
-    private ElectionPort election(long id, List<InetSocketAddress> addresses, Mailbox mailbox) {
-        ElectionPort port = RawPeer.port(id, mailbox, addresses.toArray(InetSocketAddress[]::new));
-        opened.add(port);
         return port;
     }
 

@@ -63,11 +63,6 @@ public class RawClient implements AutoCloseable {
         }
     }
 
-    /// Disconnects before the end of the test.
-    void disconnect() throws IOException {
-        socket.close();
-    }
-
     @Override
     public void close() throws IOException {
         socket.close();

@@ -62,7 +62,13 @@ public final class RawPeer extends RawClient {
     /// A real port to talk to; it is not started yet.
     public static ElectionPort port(long id, Inbox inbox, InetSocketAddress... addresses) {
         var settings = new ElectionSettings(
-                new ServerId(id), List.of(addresses), List.of(), 1, 5_000, Loopback.TIMEOUT_MILLIS, false);
+                new ServerId(id),
+                List.of(addresses),
+                List.of(),
+                1,
+                Loopback.TIMEOUT_MILLIS,
+                Loopback.TIMEOUT_MILLIS,
+                false);
         return new ElectionPort(settings, PeerSecurity.NONE, inbox);
     }
 }

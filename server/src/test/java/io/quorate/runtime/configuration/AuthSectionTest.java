@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import org.assertj.core.api.AbstractStringAssert;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class AuthSectionTest {
@@ -25,6 +26,10 @@ class AuthSectionTest {
 
     private static AuthSettings read(String... lines) throws InvalidConfigException {
         return AuthSection.read(TestConfigs.values(lines), false);
+    }
+
+    private static @Nullable Scheme scheme(String name, String... lines) throws InvalidConfigException {
+        return read(lines).schemes().named(name);
     }
 
     private static List<String> warnings(String... lines) throws InvalidConfigException {
@@ -65,9 +70,8 @@ class AuthSectionTest {
     void theDigestSchemeCanBeSwitchedOffAndOnAgain() throws Exception {
         String off = "DigestAuthenticationProvider.enabled=false";
 
-        assertThat(read(off).schemes().named("digest")).isNull();
-        assertThat(read(off, "authProvider.1=" + DIGEST).schemes().named("digest"))
-                .isNotNull();
+        assertThat(scheme("digest", off)).isNull();
+        assertThat(scheme("digest", off, "authProvider.1=" + DIGEST)).isNotNull();
         assertThat(warnings(off, "DigestAuthenticationProvider.superDigest=a:b"))
                 .containsExactly("DigestAuthenticationProvider.superDigest has no effect with"
                         + " DigestAuthenticationProvider.enabled=false.");
@@ -113,9 +117,7 @@ class AuthSectionTest {
 
     @Test
     void customSchemeIsLoaded() throws Exception {
-        Scheme scheme = read("authProvider.mine=" + StampScheme.class.getName())
-                .schemes()
-                .named("stamp");
+        Scheme scheme = scheme("stamp", "authProvider.mine=" + StampScheme.class.getName());
 
         assertThat(Objects.requireNonNull(scheme).authenticate("eve#".getBytes(UTF_8), ""))
                 .isEqualTo(new Authentication.Accepted(List.of(new Identity("stamp", "eve"))));
@@ -137,8 +139,7 @@ class AuthSectionTest {
     /// As in ZooKeeper, a client that relies on the missing scheme gets no access.
     @Test
     void invalidSchemeIsSkippedWithAWarning() throws Exception {
-        assertThat(read("authProvider.x=com.example.Lost").schemes().named("digest"))
-                .isNotNull();
+        assertThat(scheme("digest", "authProvider.x=com.example.Lost")).isNotNull();
         assertThat(warnings("authProvider.x=com.example.Lost"))
                 .containsExactly("authProvider.x=com.example.Lost cannot be used: expected a class on the class path:"
                         + " put its jar into lib/, or name it in CLASSPATH. The server starts without this scheme.");
@@ -160,7 +161,7 @@ class AuthSectionTest {
     @Test
     void unknownDigestAlgorithmDisablesTheScheme() throws Exception {
         String[] unknown = {"DigestAuthenticationProvider.digestAlg=SHA9"};
-        assertThat(read(unknown).schemes().named("digest")).isNull();
+        assertThat(scheme("digest", unknown)).isNull();
         assertThat(warnings(unknown)).singleElement().asString().contains("such as SHA1, SHA-256 or SHA3-256");
     }
 
@@ -182,10 +183,8 @@ class AuthSectionTest {
 
     @Test
     void x509IsEnabledWithTlsOrItsProvider() throws Exception {
-        assertThat(read().schemes().named("x509")).isNull();
-        assertThat(read("authProvider.x=" + ZOOKEEPER_PROVIDERS + "X509AuthenticationProvider")
-                        .schemes()
-                        .named("x509"))
+        assertThat(scheme("x509")).isNull();
+        assertThat(scheme("x509", "authProvider.x=" + ZOOKEEPER_PROVIDERS + "X509AuthenticationProvider"))
                 .isNotNull();
         assertThat(read("secureClientPort=2281", "X509AuthenticationProvider.superUser=CN=root")
                         .identitiesOf("CN=root"))

@@ -25,7 +25,7 @@ final class ConfigFileWatcherTest {
     }
 
     private void write(String lines) throws IOException {
-        Files.writeString(directory.resolve("zoo.cfg"), "clientPort=0\ndataDir=" + directory + "\n" + lines);
+        TestConfigs.write(directory, "clientPort=0\n" + lines);
     }
 
     @Test

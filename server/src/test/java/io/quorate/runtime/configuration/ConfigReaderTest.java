@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +43,14 @@ final class ConfigReaderTest {
 
     private final Properties system = new Properties();
 
+    @BeforeEach
+    void writeMyid() throws IOException {
+        myid("1");
+    }
+
     @Test
     void sampleFileGivesAStandaloneServer() throws Exception {
+        Files.delete(directory.resolve("myid"));
         ServerConfig config = read("tickTime=2000\ninitLimit=10\nsyncLimit=5\nclientPort=2181\n");
 
         assertThat(config.membership().standalone()).isTrue();
@@ -88,7 +95,6 @@ final class ConfigReaderTest {
 
     @Test
     void clientPortOfTheServerLineWins() throws Exception {
-        myid("1");
         ServerConfig config = read("""
                 initLimit=10
                 syncLimit=5
@@ -109,7 +115,6 @@ final class ConfigReaderTest {
     /// As in ZooKeeper 3.10.
     @Test
     void aServerLineMaySetTheTlsClientAddress() throws Exception {
-        myid("1");
         String keys = "ssl.keyStore.location=/keys.p12\n";
         String line = THREE_SERVERS.replace("zk1:2888:3888", "zk1:2888:3888;2181;127.0.0.1:2281") + keys;
         for (String same :
@@ -135,7 +140,6 @@ final class ConfigReaderTest {
     /// As in ZooKeeper, resolved addresses are compared.
     @Test
     void clientPortAddressMayBeAnAliasOfTheServerLinesAddress() throws Exception {
-        myid("1");
         String line = THREE_SERVERS.replace("zk1:2888:3888", "zk1:2888:3888;127.0.0.1:2181") + "clientPort=2181\n";
         for (String same : List.of("localhost", "127.0.0.1", "0.0.0.0")) {
             ServerConfig config = read(line + "clientPortAddress=" + same + "\n");
@@ -146,7 +150,6 @@ final class ConfigReaderTest {
 
     @Test
     void aDynamicFileMayHaveAnyNameAndHasTheVersionThatZooKeeperSeesInIt() throws Exception {
-        myid("1");
         for (String name : List.of(
                 "zookeeper.dynamic.properties",
                 "zoo.cfg.dynamic.prod",
@@ -176,7 +179,6 @@ final class ConfigReaderTest {
 
     @Test
     void aSingleServerLineIsIgnoredExceptForItsClientPort() throws Exception {
-        myid("1");
         ServerConfig config = read("server.1=h:2888:3888;2181\n");
 
         assertThat(config.membership().standalone()).isTrue();
@@ -186,7 +188,6 @@ final class ConfigReaderTest {
 
     @Test
     void aSingleServerMayBeAnEnsembleIfAskedTo() throws Exception {
-        myid("1");
         ServerConfig config =
                 read("standaloneEnabled=false\nclientPort=1\ninitLimit=10\nsyncLimit=5\nserver.1=h:2888:3888\n");
 
@@ -257,10 +258,6 @@ final class ConfigReaderTest {
         assertThat(purge("24")).isEqualTo(Duration.ofHours(24));
         assertThat(purge("90m")).isEqualTo(Duration.ofMinutes(90));
         assertThat(purge("500 ms")).isEqualTo(Duration.ofMillis(500));
-        assertThat(errorMessage("clientPort=1\nautopurge.purgeInterval=daily\n"))
-                .isEqualTo(
-                        "autopurge.purgeInterval=daily cannot be used: expected hours, 0 for never, or a number followed by"
-                                + " ms, s, m, h or d");
     }
 
     @Test
@@ -426,8 +423,6 @@ final class ConfigReaderTest {
                         .snapshotLimits()
                         .bytes())
                 .isZero();
-        assertThat(errorMessage("clientPort=1\ncloseSessionTxn.enabled=false\n"))
-                .startsWith("closeSessionTxn.enabled=false cannot be used");
     }
 
     @Test
@@ -456,7 +451,6 @@ final class ConfigReaderTest {
 
     @Test
     void multipleAddressesMustBeEnabled() throws Exception {
-        myid("1");
         String lines = THREE_SERVERS + "server.4=h:1:2|[::1]:3:4\n";
         assertThat(errorMessage("clientPort=1\n" + lines))
                 .isEqualTo("server.4 has 2 addresses: expected one, or multiAddress.enabled=true on all servers");
@@ -467,7 +461,6 @@ final class ConfigReaderTest {
 
     @Test
     void anOracleIsForTwoVoters() throws Exception {
-        myid("1");
         String two = "clientPort=1\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\n";
         assertThat(read(two).warnings()).singleElement().asString().contains("use an odd number");
         ServerConfig config = read(two + "oraclePath=/x/mastership\n");
@@ -571,7 +564,6 @@ final class ConfigReaderTest {
 
     @Test
     void followersServeObserversOnAPortIfThereIsOne() throws Exception {
-        myid("1");
         String three = THREE_SERVERS;
         assertThat(read(three).membership().settings().observers()).isEqualTo(ObserverSettings.DEFAULT);
         ServerConfig.Membership membership = read(three + "observerMasterPort=2191\nobserver.reconnectDelayMs=70\n")
@@ -601,6 +593,8 @@ final class ConfigReaderTest {
             tickTime=2s                             | tickTime=2s cannot be used: expected milliseconds, a whole number, such as 2000
             tickTime=2000000000                     | tickTime=2000000000 cannot be used...
             minSessionTimeout=3 maxSessionTimeout=2 | minSessionTimeout must not be larger than maxSessionTimeout
+            autopurge.purgeInterval=daily           | autopurge.purgeInterval=daily cannot be used: expected hours, 0 for never, or a number followed by ms, s, m, h or d
+            closeSessionTxn.enabled=false           | closeSessionTxn.enabled=false cannot be used...
             electionAlg=2                           | Invalid electionAlg value. Only 3 is supported.
             reconfigEnabled=yes                     | Invalid option yes for reconfigEnabled. Choose 'true' or 'false.'
             standaloneEnabled=false                 | standaloneEnabled = false then number of participants should be >0
@@ -626,13 +620,13 @@ final class ConfigReaderTest {
             ENSEMBLE clientPort=1 clientPortAddress=a server.1=h:1:2;b:1 | Client address in the line of server.1 is b:1, but clientPortAddress and clientPort are a:1: expected the same, or no clientPortAddress
             """)
     void invalidSettingsPreventTheStart(String lines, String message) throws Exception {
-        myid("1");
         assertThat(errorMessage(lines.replace(' ', '\n').replace("ENSEMBLE", THREE_SERVERS)))
                 .matches(Pattern.quote(message).replace("...", "\\E.*\\Q"));
     }
 
     @Test
     void anEnsembleNeedsAMyidThatIsInTheList() throws Exception {
+        Files.delete(directory.resolve("myid"));
         assertThat(errorMessage(THREE_SERVERS)).startsWith("myid file is missing");
         myid("two");
         assertThat(errorMessage(THREE_SERVERS))
@@ -662,7 +656,6 @@ final class ConfigReaderTest {
     }
 
     private ServerConfig member(String text) throws IOException, InvalidConfigException {
-        myid("1");
         return read("clientPort=1\n" + THREE_SERVERS + text);
     }
 

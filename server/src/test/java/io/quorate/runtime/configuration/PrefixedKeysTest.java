@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.runtime.configuration.ServerConfig.ClientTls;
 import io.quorate.transport.tls.KeyFile;
 import io.quorate.transport.tls.TlsSettings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +28,7 @@ final class PrefixedKeysTest {
     }
 
     private ServerConfig read(String lines) throws Exception {
-        Path file = Files.writeString(directory.resolve("zoo.cfg"), text(lines));
-        return ConfigReader.read(List.of(file.toString()), system);
+        return TestConfigs.read(directory, "clientPort=2181\n" + lines, system);
     }
 
     @Test

@@ -30,7 +30,7 @@ final class FailoverRoutesTest {
                     .contains("\"leader_id\" : " + wanted.id(), "\"previous_leader_id\" : " + former.id());
             assertThat(asked.server().status().leader()).isEqualTo(new ServerId(wanted.id()));
             assertThat(asked.server().status().serving()).isTrue();
-            assertThat(former.metric("handover_count")).isEqualTo(1);
+            Eventually.holds("the handover is counted", () -> former.metric("handover_count") == 1);
 
             assertThat(changeLeader(asked, wanted))
                     .startsWith("HTTP/1.1 200")

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.server.DataNode;
@@ -276,13 +277,10 @@ class ApacheFilesTest {
                         assertThat(sessions).containsEntry(session.getKey().value(), session.getValue()));
         for (String path : List.of("/a", "/a/c", "/e2", "/soon", "/ü")) {
             DataNode node = apacheTree.getNode(path);
-            Znode ours = expected.find(path);
+            Znode ours = Objects.requireNonNull(expected.find(path), path);
             assertThat(node).as(path).isNotNull();
-            assertThat(ours).as(path).isNotNull();
-            if (ours != null) {
-                assertThat(node.getData()).isEqualTo(ours.data());
-                assertThat(apacheTree.getACL(node)).hasSameSizeAs(ours.acl());
-            }
+            assertThat(node.getData()).isEqualTo(ours.data());
+            assertThat(apacheTree.getACL(node)).hasSameSizeAs(ours.acl());
         }
     }
 

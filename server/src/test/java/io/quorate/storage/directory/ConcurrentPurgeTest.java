@@ -12,6 +12,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,15 +53,24 @@ final class ConcurrentPurgeTest {
 
     @Test
     void anInstallationSurvivesAPurgeFromOutside() {
+        assertSurvivesPurge(data -> data.installSnapshot(INSTALLED), _ -> true, INSTALLED.zxid());
+    }
+
+    @Test
+    void autopurgeSurvivesAPurgeFromOutside() {
+        assertSurvivesPurge(data -> data.purge(1), DiskOperation.DELETE::equals, Zxid.of(1, 12));
+    }
+
+    private void assertSurvivesPurge(Consumer<DataDirectory> work, Predicate<DiskOperation> counts, Zxid last) {
         int point = 0;
         do {
             fill();
             try (DataDirectory data = directory.start()) {
-                interruptAt(point++, _ -> true, this::cleanUp);
-                data.installSnapshot(INSTALLED);
+                interruptAt(point++, counts, this::cleanUp);
+                work.accept(data);
             }
             directory.disk.interruptedBy(null);
-            assertThat(directory.load().lastLogged()).isEqualTo(INSTALLED.zxid());
+            assertThat(directory.load().lastLogged()).isEqualTo(last);
         } while (interrupted);
     }
 
@@ -70,20 +80,6 @@ final class ConcurrentPurgeTest {
         do {
             fill();
             interruptAt(point++, _ -> true, this::cleanUp);
-            assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 12));
-        } while (interrupted);
-    }
-
-    @Test
-    void autopurgeSurvivesAPurgeFromOutside() {
-        int point = 0;
-        do {
-            fill();
-            try (DataDirectory data = directory.start()) {
-                interruptAt(point++, DiskOperation.DELETE::equals, this::cleanUp);
-                data.purge(1);
-            }
-            directory.disk.interruptedBy(null);
             assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 12));
         } while (interrupted);
     }

@@ -1,11 +1,8 @@
 package io.quorate.storage.directory;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.quorate.Variants;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
-import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -14,13 +11,13 @@ import org.junit.jupiter.api.Test;
 /// Runs a fixed workload and crashes it at each disk operation in turn. Whatever happens to unsynced data,
 /// recovery must succeed, find all acknowledged txns, and find no truncated ones.
 class CrashTest {
-    private static final long OPERATIONS = countOperations();
+    private static final long OPERATIONS = new FixedWorkload().countOperations();
 
     @Test
     void acknowledgedStateSurvivesAPowerFailureAtAnyPoint() {
         for (int end = 1; end <= OPERATIONS; end++) {
             for (Unsynced unsynced : Unsynced.values()) {
-                FixedWorkload workload = runUntilPowerLoss(end);
+                FixedWorkload workload = new FixedWorkload().runUntilPowerLoss(end);
                 workload.disk().crash(new Random(end), unsynced);
                 workload.checkStart("power lost at operation " + end + ", unsynced " + unsynced);
             }
@@ -32,7 +29,7 @@ class CrashTest {
     void acknowledgedStateSurvivesPartialLossOfUnsyncedData() {
         for (int end = 1; end <= OPERATIONS; end++) {
             for (int seed = 0; seed < 3; seed++) {
-                FixedWorkload workload = runUntilPowerLoss(end);
+                FixedWorkload workload = new FixedWorkload().runUntilPowerLoss(end);
                 workload.disk().crash(new Random(seed * 1000L + end), Unsynced.EITHER);
                 workload.checkStart("power lost at operation " + end + ", seed " + seed);
             }
@@ -43,7 +40,7 @@ class CrashTest {
     void recoverySurvivesAnotherPowerFailure() {
         Random random = new Random(7);
         for (int end = 1; end <= OPERATIONS; end++) {
-            FixedWorkload workload = runUntilPowerLoss(end);
+            FixedWorkload workload = new FixedWorkload().runUntilPowerLoss(end);
             workload.disk().crash(random, Unsynced.EITHER);
             for (int failure = 1; failure <= 8; failure++) {
                 losePowerDuringStart(workload, failure, random);
@@ -58,20 +55,12 @@ class CrashTest {
         Random random = new Random(8);
         for (int end = 1; end <= OPERATIONS; end++) {
             for (int failure : Variants.upTo(8, end)) {
-                FixedWorkload workload = runUntilKilled(end, random);
-                workload.disk().restartProcess();
+                FixedWorkload workload = new FixedWorkload().runUntilKilled(end, random);
                 losePowerDuringStart(workload, failure, random);
                 workload.checkStart(
                         "killed in operation " + end + ", power lost in operation " + failure + " of the start");
             }
         }
-    }
-
-    private static FixedWorkload runUntilKilled(int end, Random random) {
-        FixedWorkload workload = new FixedWorkload();
-        workload.disk().killDuringOperation(end, random);
-        assertThatThrownBy(workload::run, "killed at operation %d", end).isInstanceOf(ProcessKilled.class);
-        return workload;
     }
 
     @Test
@@ -90,13 +79,6 @@ class CrashTest {
         }
     }
 
-    private static FixedWorkload runUntilPowerLoss(int end) {
-        FixedWorkload workload = new FixedWorkload();
-        workload.disk().losePowerDuringOperation(end);
-        assertThatThrownBy(workload::run, "power lost at operation %d", end).isInstanceOf(PowerLost.class);
-        return workload;
-    }
-
     private static void losePowerDuringStart(FixedWorkload workload, int operation, Random random) {
         workload.disk().losePowerDuringOperation(operation);
         try {
@@ -105,11 +87,5 @@ class CrashTest {
             // The injected fault.
         }
         workload.disk().crash(random, Unsynced.EITHER);
-    }
-
-    private static long countOperations() {
-        FixedWorkload workload = new FixedWorkload();
-        workload.run();
-        return workload.disk().operations();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.storage.directory;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static io.quorate.storage.directory.EpochFiles.ACCEPTED;
+import static io.quorate.storage.directory.EpochFiles.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
@@ -8,9 +9,6 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
-import io.quorate.storage.memory.FaultyDisk;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -20,14 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// An epoch file that is cut short within its number looks like a file that ZooKeeper has written.
 class CutEpochTest {
-    private static final Path DATA = Path.of("/data/version-2");
-    private static final Path ACCEPTED = DATA.resolve(EpochFiles.ACCEPTED);
-    private static final Path CURRENT = DATA.resolve(EpochFiles.CURRENT);
     private static final Effect.SaveRoster SAVE_ROSTER =
             new Effect.SaveRoster(new Roster(0, Set.of(new ServerId(1)), Map.of(), 1234));
 
     private final MemoryDirectory server = new MemoryDirectory();
-    private final FaultyDisk disk = server.disk;
 
     @ParameterizedTest
     @CsvSource({"26, 24, 23, 1", "10, 10, 1, 1", "100201, 100201, 100200, 1", "100201, 100201, 100200, 5"})
@@ -36,7 +30,7 @@ class CutEpochTest {
         cutCurrent(digits);
 
         assertThat(server.run().rejoin()).isEqualTo(Rejoin.DAMAGED);
-        assertThat(disk.contentOf(CURRENT)).hasSize(digits);
+        assertThat(server.content(CURRENT)).hasSize(digits);
     }
 
     @ParameterizedTest
@@ -52,8 +46,8 @@ class CutEpochTest {
     @Test
     void aServerMayReturnFromZooKeeperAndStopWhileItAdoptsAnEpoch() {
         fill(23, 2, 23);
-        disk.put(ACCEPTED, "26".getBytes(US_ASCII));
-        disk.put(CURRENT, "2".getBytes(US_ASCII));
+        server.write(ACCEPTED, "26");
+        server.write(CURRENT, "2");
 
         assertVotesWith(23);
     }
@@ -61,8 +55,8 @@ class CutEpochTest {
     @Test
     void acceptingAnEpochDoesNotMakeZooKeepersFileLookCut() {
         fill(2, 2, 2);
-        disk.put(ACCEPTED, "2".getBytes(US_ASCII));
-        disk.put(CURRENT, "2".getBytes(US_ASCII));
+        server.write(ACCEPTED, "2");
+        server.write(CURRENT, "2");
         server.run(new Effect.SaveEpochs(26, 2));
 
         assertVotesWith(2);
@@ -70,10 +64,10 @@ class CutEpochTest {
 
     /// Release 0.2.0 keeps ZooKeeper's file until it adopts an epoch, and writes no roster.
     @Test
-    void anEarlierReleaseMayHaveAcceptedAnEpochBesideZooKeepersFile() throws IOException {
+    void anEarlierReleaseMayHaveAcceptedAnEpochBesideZooKeepersFile() {
         fill(26, 2, 2);
-        disk.put(CURRENT, "2".getBytes(US_ASCII));
-        disk.delete(DATA.resolve(RejoinFiles.ROSTER));
+        server.write(CURRENT, "2");
+        server.delete(RejoinFiles.ROSTER);
 
         assertThat(server.run(SAVE_ROSTER).rejoin()).isEqualTo(Rejoin.NONE);
         assertVotesWith(2);
@@ -83,7 +77,7 @@ class CutEpochTest {
     @CsvSource({"26, 2, 1", "10, 1, 1", "26, 24, 1", "100201, 7, 2", "100201, 100, 5"})
     void lostDigitsOfThePromiseAreDamageAndNoPromise(long accepted, long current, int digits) {
         fill(accepted, current, current);
-        disk.put(ACCEPTED, Arrays.copyOf(disk.contentOf(ACCEPTED), digits));
+        server.write(ACCEPTED, Arrays.copyOf(server.content(ACCEPTED), digits));
 
         Recovered found = server.run(new Effect.SaveRejoin(Rejoin.DAMAGED));
 
@@ -96,7 +90,7 @@ class CutEpochTest {
     @CsvSource({"26", "27", "300"})
     void zooKeeperMayKeepOrRaiseThePromise(String accepted) {
         fill(26, 2, 2);
-        disk.put(ACCEPTED, accepted.getBytes(US_ASCII));
+        server.write(ACCEPTED, accepted);
 
         assertVotesWith(2);
     }
@@ -104,11 +98,11 @@ class CutEpochTest {
     @Test
     void theCopyOfThePromiseGoesWhenTheEpochIsAdopted() {
         fill(26, 2, 2);
-        assertThat(disk.exists(DATA.resolve(EpochFiles.ACCEPTED_COPY))).isTrue();
+        assertThat(server.has(EpochFiles.ACCEPTED_COPY)).isTrue();
 
         server.run(new Effect.SaveEpochs(26, 26));
 
-        assertThat(disk.exists(DATA.resolve(EpochFiles.ACCEPTED_COPY))).isFalse();
+        assertThat(server.has(EpochFiles.ACCEPTED_COPY)).isFalse();
     }
 
     private void fill(long accepted, long current, long lastEpoch) {
@@ -116,7 +110,7 @@ class CutEpochTest {
     }
 
     private void cutCurrent(int length) {
-        disk.put(CURRENT, Arrays.copyOf(disk.contentOf(CURRENT), length));
+        server.write(CURRENT, Arrays.copyOf(server.content(CURRENT), length));
     }
 
     private void assertVotesWith(long currentEpoch) {

@@ -1,5 +1,6 @@
 package io.quorate.storage.directory;
 
+import static io.quorate.storage.directory.MemoryDirectory.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Variants;
@@ -11,7 +12,6 @@ import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -30,8 +30,6 @@ import org.junit.jupiter.api.TestFactory;
 ///
 /// The directory holds 16 txns of all kinds in epoch 1, split over two log files, and 3 more of epoch 2 in a third.
 class DamageTest {
-    private static final Path DIRECTORY = Path.of("/data");
-    private static final Path FILES = DIRECTORY.resolve("version-2");
     private static final String FIRST = "log.100000001";
     private static final String MIDDLE = "log.10000000b";
     private static final String NEWEST = "log.200000001";
@@ -112,7 +110,7 @@ class DamageTest {
     }
 
     private static DataDirectory open(FaultyDisk disk) {
-        return DataDirectory.open(disk, DIRECTORY, DIRECTORY, SETTINGS);
+        return DataDirectory.open(disk, MemoryDirectory.ROOT, MemoryDirectory.ROOT, SETTINGS);
     }
 
     // ---- the outcome
@@ -300,7 +298,7 @@ class DamageTest {
     // ---- whole files
 
     @TestFactory
-    Stream<DynamicTest> aFileIsMissing() {
+    Stream<DynamicTest> aFileIsMissing() throws IOException {
         return Stream.of(
                 missing(logs(), Outcome.REFUSED, FIRST),
                 missing(logs(), Outcome.REFUSED, MIDDLE),
@@ -324,8 +322,8 @@ class DamageTest {
                 missing(installed(), Outcome.REFUSED, SNAPSHOT, NEWEST));
     }
 
-    private DynamicTest missing(FaultyDisk disk, Outcome expected, String... files) {
-        String description = String.join(" and ", files) + " of " + names(disk);
+    private DynamicTest missing(FaultyDisk disk, Outcome expected, String... files) throws IOException {
+        String description = String.join(" and ", files) + " of " + disk.list(FILES);
         return DynamicTest.dynamicTest(description + ": " + expected, () -> {
             for (String file : files) {
                 disk.delete(FILES.resolve(file));
@@ -335,7 +333,7 @@ class DamageTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> onlyZerosAreLeftOfAFile() {
+    Stream<DynamicTest> onlyZerosAreLeftOfAFile() throws IOException {
         return Stream.of(
                 zeros(logs(), Outcome.REFUSED, FIRST),
                 zeros(logs(), Outcome.REFUSED, MIDDLE),
@@ -348,8 +346,8 @@ class DamageTest {
                 zeros(installed(), Outcome.REFUSED, SNAPSHOT));
     }
 
-    private DynamicTest zeros(FaultyDisk disk, Outcome expected, String file) {
-        return DynamicTest.dynamicTest(file + " of " + names(disk) + ": " + expected, () -> {
+    private DynamicTest zeros(FaultyDisk disk, Outcome expected, String file) throws IOException {
+        return DynamicTest.dynamicTest(file + " of " + disk.list(FILES) + ": " + expected, () -> {
             disk.put(FILES.resolve(file), new byte[disk.contentOf(FILES.resolve(file)).length]);
             assertThat(start("zeros", disk, "")).isEqualTo(expected);
         });
@@ -393,13 +391,5 @@ class DamageTest {
             at = end + 1;
         }
         return offset -> regions[offset];
-    }
-
-    private static List<String> names(FaultyDisk disk) {
-        try {
-            return disk.list(FILES);
-        } catch (IOException failure) {
-            throw new AssertionError(failure);
-        }
     }
 }

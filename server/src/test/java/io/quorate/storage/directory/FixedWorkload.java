@@ -1,6 +1,7 @@
 package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A fixed workload with every storage operation. It tracks what was acknowledged, and checks that recovery
@@ -267,5 +269,25 @@ final class FixedWorkload {
 
     DataDirectory data() {
         return Objects.requireNonNull(data, "not started");
+    }
+
+    /// Runs the workload without faults, and returns the number of its disk operations.
+    long countOperations() {
+        run();
+        return disk().operations();
+    }
+
+    FixedWorkload runUntilPowerLoss(long operation) {
+        disk().losePowerDuringOperation(operation);
+        assertThatThrownBy(this::run, "power lost at operation %d", operation).isInstanceOf(FaultyDisk.PowerLost.class);
+        return this;
+    }
+
+    /// Leaves the disk ready for the next process.
+    FixedWorkload runUntilKilled(long operation, RandomGenerator random) {
+        disk().killDuringOperation(operation, random);
+        assertThatThrownBy(this::run, "killed at operation %d", operation).isInstanceOf(FaultyDisk.ProcessKilled.class);
+        disk().restartProcess();
+        return this;
     }
 }

@@ -65,9 +65,7 @@ class HistoryChangesTest {
         writeThreeFiles();
         List<String> before = directory.logsAndSnapshots();
         for (Zxid missing : List.of(Zxid.of(1, 8), Zxid.of(2, 4), Zxid.of(3, 1), Zxid.of(2, 0))) {
-            assertThatExceptionOfType(MissingZxidException.class)
-                    .isThrownBy(() -> directory.truncate(missing))
-                    .withMessageContaining("cannot truncate the log to " + missing);
+            assertNoTruncation(missing, "cannot truncate the log to " + missing);
         }
         assertThat(directory.logsAndSnapshots()).isEqualTo(before);
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(2, 3));
@@ -89,9 +87,7 @@ class HistoryChangesTest {
         writeThreeFiles();
         directory.snapshot();
         directory.delete("snapshot.0");
-        assertThatExceptionOfType(MissingZxidException.class)
-                .isThrownBy(() -> directory.truncate(Zxid.of(1, 6)))
-                .withMessageContaining("no readable snapshot");
+        assertNoTruncation(Zxid.of(1, 6), "no readable snapshot");
     }
 
     /// ZooKeeper keeps its old files when it gets a snapshot. The leader sends one after a refusal.
@@ -101,9 +97,7 @@ class HistoryChangesTest {
         directory.snapshot();
         directory.append(2, 4, 5);
         directory.delete("log.200000001");
-        assertThatExceptionOfType(MissingZxidException.class)
-                .isThrownBy(() -> directory.truncate(Zxid.of(1, 6)))
-                .withMessageContaining("txns are missing");
+        assertNoTruncation(Zxid.of(1, 6), "txns are missing");
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(2, 5));
     }
 
@@ -147,6 +141,12 @@ class HistoryChangesTest {
         }
         assertThat(directory.logsAndSnapshots()).containsExactly("log.100000001", "log.100000005", "snapshot.0");
         assertThat(directory.names()).noneMatch(name -> name.startsWith("unfinished"));
+    }
+
+    private void assertNoTruncation(Zxid zxid, String reason) {
+        assertThatExceptionOfType(MissingZxidException.class)
+                .isThrownBy(() -> directory.truncate(zxid))
+                .withMessageContaining(reason);
     }
 
     // ---- installation
@@ -238,10 +238,7 @@ class HistoryChangesTest {
     @Test
     void purgeKeepsOlderLinkedLogsUpToTheSizeOfASnapshot() {
         writeFiveSnapshots();
-        try (DataDirectory data = directory.start()) {
-            data.log().append(Txns.create(Zxid.of(1, 11), "/long", "x".repeat(2000)));
-            data.log().flush();
-        }
+        directory.append(List.of(Txns.create(Zxid.of(1, 11), "/long", "x".repeat(2000))));
         directory.snapshot();
         purge(1);
         assertThat(directory.logsAndSnapshots())

@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import static io.quorate.storage.directory.TestTrees.treeUpTo;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.model.Zxid;
@@ -15,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -144,14 +144,14 @@ class MaintenanceTest {
             AtomicInteger left = new AtomicInteger(at);
             FileCheck check = new FileCheck(server.data, _ -> {
                 if (left.decrementAndGet() == 0) {
-                    unchecked(() -> apply(change, server));
+                    assertThatCode(() -> apply(change, server)).doesNotThrowAnyException();
                 }
             });
             assertThat(check.inAllFiles()).as("after read %d", at).isNull();
         }
     }
 
-    private static Running apply(String change, Running server) throws Exception {
+    private static void apply(String change, Running server) throws Exception {
         switch (change) {
             case "append" -> server.append(LAST + 1);
             case "roll" -> server.maintenance.roll();
@@ -159,15 +159,6 @@ class MaintenanceTest {
             case "compact" -> server.maintenance.compact(server.maintenance.roll(), treeUpTo(LAST));
             case "truncate" -> server.data.truncate(Zxid.of(1, 7));
             default -> server.data.installSnapshot(treeUpTo(6));
-        }
-        return server;
-    }
-
-    private static void unchecked(Callable<?> work) {
-        try {
-            work.call();
-        } catch (Exception e) {
-            throw new AssertionError(e);
         }
     }
 

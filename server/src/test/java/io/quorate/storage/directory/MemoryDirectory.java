@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// A data directory on an in-memory disk, which tests open, close and tamper with.
 final class MemoryDirectory {
@@ -69,10 +70,14 @@ final class MemoryDirectory {
 
     /// Appends one small txn per counter, in a new log file.
     void append(long epoch, long from, long to) {
+        append(LongStream.rangeClosed(from, to)
+                .mapToObj(counter -> Txns.at(epoch, counter))
+                .toList());
+    }
+
+    void append(List<LoggedTxn> txns) {
         try (DataDirectory data = start()) {
-            for (long counter = from; counter <= to; counter++) {
-                data.log().append(Txns.at(epoch, counter));
-            }
+            txns.forEach(data.log()::append);
             data.log().flush();
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.storage.directory;
 
+import static io.quorate.storage.directory.MemoryDirectory.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
@@ -12,7 +13,6 @@ import io.quorate.replica.Roster;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /// The files with which a server notices an older copy, and keeps lost writes.
 final class OlderCopyFilesTest {
-    private static final Path DATA = Path.of("/data");
-    private static final Path FILES = DATA.resolve("version-2");
     private static final Progress PROGRESS = new Progress(
             Map.of(new ServerId(2), new Progress.Mark(Zxid.of(3, 4), 5)),
             List.of(new Progress.EpochStart(3, Zxid.of(1, 9), 6)));
@@ -69,7 +67,7 @@ final class OlderCopyFilesTest {
                 new Effect.SaveEpochs(1, 1), new Effect.Append(Txns.at(1, 1)), new Effect.SaveRejoin(Rejoin.OUTDATED));
         assertThat(server.run().rejoin()).isEqualTo(Rejoin.OUTDATED);
 
-        disk.put(DATA.resolve("initialize"), new byte[0]);
+        disk.put(MemoryDirectory.ROOT.resolve("initialize"), new byte[0]);
 
         Recovered found = server.run();
         assertThat(found.rejoin()).isEqualTo(Rejoin.NONE);

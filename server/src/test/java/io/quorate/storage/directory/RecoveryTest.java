@@ -382,10 +382,7 @@ class RecoveryTest {
     void anOversizedRecordIsNotReportedAsDamage() {
         directory.settings = new StorageSettings(0, 0, true, 100, 8 << 20, true, true, false);
         directory.append(1, 1, 3);
-        try (DataDirectory data = directory.start()) {
-            data.log().append(Txns.create(Zxid.of(1, 4), "/large", "x".repeat(3 << 20)));
-            data.log().flush();
-        }
+        directory.append(List.of(Txns.create(Zxid.of(1, 4), "/large", "x".repeat(3 << 20))));
         StorageSettings large = directory.settings;
         directory.settings = MemoryDirectory.settings(true, false);
         directory.assertRefused("is not damaged", "-Djute.maxbuffer=4194304");

@@ -32,25 +32,15 @@ class TornLogTest {
     void aRecordCutAtAnyByteIsDropped() {
         for (int cut = lastRecord; cut < good.length; cut++) {
             assertThat(load(Arrays.copyOf(good, cut))).as("cut at %d", cut).isEqualTo(Zxid.of(1, 4));
-        }
-    }
-
-    @Test
-    void aCutRecordFollowedByZerosIsDropped() {
-        for (int cut = lastRecord; cut < good.length; cut++) {
             byte[] padded = Arrays.copyOf(Arrays.copyOf(good, cut), 100_000);
-            assertThat(load(padded)).as("cut at %d", cut).isEqualTo(Zxid.of(1, 4));
+            assertThat(load(padded)).as("zeros from %d", cut).isEqualTo(Zxid.of(1, 4));
         }
     }
 
     @Test
     void aDroppedRecordDoesNotReappear() {
         MemoryDirectory directory = directoryWith(Arrays.copyOf(good, good.length - 1));
-        try (DataDirectory data = directory.start()) {
-            LoggedTxn other = Txns.create(Zxid.of(1, 5), "/another", "one");
-            data.log().append(other);
-            data.log().flush();
-        }
+        directory.append(List.of(Txns.create(Zxid.of(1, 5), "/another", "one")));
         RecoveredState<Tree> loaded = directory.load();
         assertThat(loaded.lastLogged()).isEqualTo(Zxid.of(1, 5));
         assertThat(loaded.state().find("/another")).isNotNull();

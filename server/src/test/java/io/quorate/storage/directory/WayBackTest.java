@@ -4,7 +4,6 @@ import static io.quorate.storage.directory.FixedWorkload.DATA;
 import static io.quorate.storage.directory.FixedWorkload.LOGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Variants;
 import io.quorate.model.Zxid;
@@ -13,7 +12,6 @@ import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.Disk;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.memory.FaultyDisk;
-import io.quorate.storage.memory.FaultyDisk.Stopped;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -62,7 +60,7 @@ class WayBackTest {
     @Tag("long")
     void zooKeeperStartsAfterAKill(Path dataLogDir) throws Exception {
         logDir = dataLogDir;
-        for (long end = operations(); end > 0; end--) {
+        for (long end = workload().countOperations(); end > 0; end--) {
             for (int seed = 0; seed < SEEDS; seed++) {
                 FixedWorkload workload = killedAt(end, seed);
                 check(workload, workload.disk(), "killed in operation " + end + ", seed " + seed);
@@ -74,10 +72,8 @@ class WayBackTest {
     @FieldSource("LOG_DIRECTORIES")
     void zooKeeperStartsAfterAPowerFailure(Path dataLogDir) throws Exception {
         logDir = dataLogDir;
-        for (long end = operations(); end > 0; end--) {
-            FixedWorkload workload = new FixedWorkload(new FaultyDisk(), DATA, logDir);
-            workload.disk().losePowerDuringOperation(end);
-            assertThatThrownBy(workload::run).isInstanceOf(Stopped.class);
+        for (long end = workload().countOperations(); end > 0; end--) {
+            FixedWorkload workload = workload().runUntilPowerLoss(end);
             for (int seed = 0; seed <= SEEDS; seed++) {
                 FaultyDisk left = workload.disk().copy();
                 left.crash(new SplittableRandom(end * 1000 + seed), seed == 0 ? Unsynced.LOST : Unsynced.EITHER);
@@ -102,7 +98,7 @@ class WayBackTest {
     @Test
     @Tag("long")
     void zooKeeperStartsAfterAKillDuringTheNextStart() throws Exception {
-        for (long end = operations(); end > 0; end--) {
+        for (long end = workload().countOperations(); end > 0; end--) {
             FixedWorkload workload = killedAt(end, 0);
             FaultyDisk restarted = workload.disk().copy();
             List<FaultyDisk> steps = new ArrayList<>();
@@ -117,7 +113,7 @@ class WayBackTest {
     /// What the crash has interrupted must not be completed at the cost of ZooKeeper's newer txns.
     @Test
     void quorateKeepsWhatZooKeeperHasLoggedSince() throws Exception {
-        for (long end = operations(); end > 0; end--) {
+        for (long end = workload().countOperations(); end > 0; end--) {
             String situation = "killed in operation " + end;
             FixedWorkload workload = killedAt(end, 0);
             ApacheStart apache = check(workload, workload.disk(), situation);
@@ -192,18 +188,12 @@ class WayBackTest {
         workload.data().close();
     }
 
-    private long operations() {
-        FixedWorkload workload = new FixedWorkload(new FaultyDisk(), DATA, logDir);
-        workload.run();
-        return workload.disk().operations();
+    private FixedWorkload workload() {
+        return new FixedWorkload(new FaultyDisk(), DATA, logDir);
     }
 
     private FixedWorkload killedAt(long operation, int seed) {
-        FixedWorkload workload = new FixedWorkload(new FaultyDisk(), DATA, logDir);
-        workload.disk().killDuringOperation(operation, new SplittableRandom(operation * 1000 + seed));
-        assertThatThrownBy(workload::run).isInstanceOf(Stopped.class);
-        workload.disk().restartProcess();
-        return workload;
+        return workload().runUntilKilled(operation, new SplittableRandom(operation * 1000 + seed));
     }
 
     private void start(FaultyDisk disk) {

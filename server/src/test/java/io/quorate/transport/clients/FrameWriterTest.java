@@ -41,9 +41,7 @@ final class FrameWriterTest {
     private static byte[] whole(ServerMessage message) {
         JuteWriter jute = new JuteWriter();
         ClientCodec.writeMessage(message, jute);
-        JuteWriter frame = new JuteWriter();
-        frame.writeBuffer(jute.toByteArray());
-        return frame.toByteArray();
+        return RawClient.framed(jute.toByteArray());
     }
 
     /// Two connections take turns, writing `pieces` pieces each.

@@ -6,10 +6,7 @@ import io.quorate.model.EventType;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.replica.ConnectionId;
-import io.quorate.replica.Event;
 import io.quorate.transport.ClientPortFixture;
-import io.quorate.transport.RawClient;
 import io.quorate.transport.TestLimits;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,9 +17,7 @@ final class ResponseDispatcherTest extends ClientPortFixture {
     private static final int REQUESTS_PER_CLIENT = 20;
 
     @SuppressWarnings("NullAway.Init")
-    private RawClient firstClient;
-
-    private ConnectionId first = new ConnectionId(0);
+    private Session first;
 
     /// Read before any message is sent, so that no delay has expired at this time.
     private long now;
@@ -30,8 +25,7 @@ final class ResponseDispatcherTest extends ClientPortFixture {
     @BeforeEach
     void connectFirstClient() throws Exception {
         start(TestLimits.of());
-        firstClient = connect();
-        first = sendRequests(firstClient);
+        first = sendRequests();
         now = System.nanoTime();
     }
 
@@ -39,7 +33,7 @@ final class ResponseDispatcherTest extends ClientPortFixture {
     void repliesAreNotDelayedUnderLightLoad() throws Exception {
         answer(1);
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
-        assertThat(nextXid()).isEqualTo(1);
+        assertThat(first.readXid()).isEqualTo(1);
     }
 
     @Test
@@ -51,8 +45,8 @@ final class ResponseDispatcherTest extends ClientPortFixture {
         assertThat(end).isGreaterThan(now).isLessThan(Long.MAX_VALUE);
         listener.flush(end);
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
-        assertThat(nextXid()).isEqualTo(1);
-        assertThat(nextXid()).isEqualTo(2);
+        assertThat(first.readXid()).isEqualTo(1);
+        assertThat(first.readXid()).isEqualTo(2);
     }
 
     @Test
@@ -62,44 +56,39 @@ final class ResponseDispatcherTest extends ClientPortFixture {
             answer(xid);
         }
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
-        assertThat(nextXid()).isEqualTo(1);
+        assertThat(first.readXid()).isEqualTo(1);
     }
 
     @Test
     void aNotificationFlushesEarlierReplies() throws Exception {
         createLoad();
         answer(1);
-        listener.send(first, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
+        listener.send(first.id, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
         listener.flush(now);
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
-        assertThat(nextXid()).isEqualTo(1);
-        assertThat(nextXid()).isEqualTo(ClientCodec.NOTIFICATION_XID);
+        assertThat(first.readXid()).isEqualTo(1);
+        assertThat(first.readXid()).isEqualTo(ClientCodec.NOTIFICATION_XID);
     }
 
     private void createLoad() throws Exception {
         for (int asked = REQUESTS_PER_CLIENT;
                 asked < ResponseDispatcher.MANY_REQUESTS + REQUESTS_PER_CLIENT;
                 asked += REQUESTS_PER_CLIENT) {
-            ConnectionId _ = sendRequests(connect());
+            Session _ = sendRequests();
         }
     }
 
     /// Opens a session, and sends several requests that stay unanswered.
-    private ConnectionId sendRequests(RawClient client) throws IOException, InterruptedException {
-        ConnectionId connection = open(client);
+    private Session sendRequests() throws IOException, InterruptedException {
+        Session client = session();
         for (int xid = 1; xid <= REQUESTS_PER_CLIENT; xid++) {
-            client.send(RawClient.request(xid, PING));
-            Event.ClientRequest _ = mailbox.next(Event.ClientRequest.class);
+            client.submit(xid, PING);
         }
-        return connection;
+        return client;
     }
 
     private void answer(int xid) {
-        listener.send(first, pong(xid));
+        listener.send(first.id, pong(xid));
         listener.flush(now);
-    }
-
-    private int nextXid() throws IOException {
-        return ClientCodec.readReply(firstClient.readFrame()).xid();
     }
 }

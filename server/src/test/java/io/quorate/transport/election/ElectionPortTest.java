@@ -1,11 +1,16 @@
 package io.quorate.transport.election;
 
+import static io.quorate.transport.RawPeer.framed;
+import static io.quorate.transport.RawPeer.hello;
 import static io.quorate.transport.RawPeer.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.CapturedLog;
 import io.quorate.Loopback;
+import io.quorate.Opened;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.replica.Event;
@@ -19,26 +24,25 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Several election ports in one JVM, or one port with test sockets as its peers.
 final class ElectionPortTest {
-    private final List<ElectionPort> opened = new ArrayList<>();
-    private final Mailbox mailbox = new Mailbox();
+    @AutoClose
+    private final Opened opened = new Opened();
 
-    @AfterEach
-    void close() {
-        opened.forEach(ElectionPort::close);
-    }
+    private final Mailbox mailbox = new Mailbox();
+    private final ElectionPort two = open(2, Loopback.ANY_PORT, mailbox);
+    private final int port = two.start();
 
     // ---- between ports
 
@@ -49,14 +53,14 @@ final class ElectionPortTest {
         Map<ServerId, List<InetSocketAddress>> members = new HashMap<>();
         for (long id = 1; id <= 3; id++) {
             Mailbox inbox = new Mailbox();
-            ElectionPort port = open(id, Loopback.ANY_PORT, inbox);
-            ports.put(new ServerId(id), port);
+            ElectionPort server = open(id, Loopback.ANY_PORT, inbox);
+            ports.put(new ServerId(id), server);
             mailboxes.put(new ServerId(id), inbox);
-            members.put(new ServerId(id), List.of(Loopback.at(port.start())));
+            members.put(new ServerId(id), List.of(Loopback.at(server.start())));
         }
-        ports.values().forEach(port -> port.setMembers(members));
-        ports.forEach((self, port) ->
-                members.keySet().forEach(other -> port.notify(other, notification(self.value()))));
+        ports.values().forEach(server -> server.setMembers(members));
+        ports.forEach((self, server) ->
+                members.keySet().forEach(other -> server.notify(other, notification(self.value()))));
         for (Mailbox inbox : mailboxes.values()) {
             Set<ServerId> senders = new HashSet<>();
             while (senders.size() < 3) {
@@ -71,13 +75,12 @@ final class ElectionPortTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void eitherSideMaySendFirst(long other) throws Exception {
-        ElectionPort two = open(2);
         Mailbox othersMailbox = new Mailbox();
-        ElectionPort port = open(other, Loopback.ANY_PORT, othersMailbox);
-        members(two, other, Loopback.at(port.start()));
-        members(port, 2, Loopback.at(two.start()));
+        ElectionPort others = open(other, Loopback.ANY_PORT, othersMailbox);
+        members(two, other, Loopback.at(others.start()));
+        members(others, 2, Loopback.at(port));
 
-        port.notify(new ServerId(2), notification(7));
+        others.notify(new ServerId(2), notification(7));
         assertThat(mailbox.nextNotification())
                 .isEqualTo(new Event.NotificationReceived(new ServerId(other), notification(7)));
         two.notify(new ServerId(other), notification(8));
@@ -101,7 +104,6 @@ final class ElectionPortTest {
 
     @Test
     void aServerReceivesItsOwnNotification() throws Exception {
-        ElectionPort two = open(2);
         two.notify(new ServerId(2), notification(1));
         assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(2));
     }
@@ -110,31 +112,25 @@ final class ElectionPortTest {
 
     @Test
     void aLargerPeersConnectionIsKeptAndDecodedByteByByte() throws Exception {
-        ElectionPort two = open(2);
-        int port = two.start();
         members(two, 3, Loopback.vacant());
-        try (RawPeer three = new RawPeer(port)) {
-            byte[] bytes = RawClient.concat(
-                    RawPeer.hello(3, "127.0.0.1:3888"),
-                    RawPeer.framed(notification(1)),
-                    RawPeer.framed(notification(2)));
-            for (byte one : bytes) {
-                three.send(new byte[] {one});
-            }
-            assertThat(mailbox.nextNotification())
-                    .isEqualTo(new Event.NotificationReceived(new ServerId(3), notification(1)));
-            assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
-            two.notify(new ServerId(3), notification(5));
-            assertThat(three.readNotification()).isEqualTo(notification(5));
+        RawPeer three = peer();
+        byte[] bytes = RawClient.concat(hello(3, "127.0.0.1:3888"), framed(notification(1)), framed(notification(2)));
+        for (byte one : bytes) {
+            three.send(new byte[] {one});
         }
+        assertThat(mailbox.nextNotification())
+                .isEqualTo(new Event.NotificationReceived(new ServerId(3), notification(1)));
+        assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
+        two.notify(new ServerId(3), notification(5));
+        assertThat(three.readNotification()).isEqualTo(notification(5));
     }
 
     @Test
     void allAddressesAreBoundAndAdvertised() throws Exception {
         InetSocketAddress second = new InetSocketAddress(InetAddress.getByName("127.0.0.2"), 0);
-        ElectionPort two = open(RawPeer.port(2, mailbox, Loopback.ANY_PORT, second));
-        two.start();
-        ElectionCodec.Hello hello = ElectionCodec.readHello(two.hello());
+        ElectionPort both = opened.add(RawPeer.port(2, mailbox, Loopback.ANY_PORT, second));
+        both.start();
+        ElectionCodec.Hello hello = ElectionCodec.readHello(both.hello());
         assertThat(hello.addresses()).hasSize(2).element(1).asString().startsWith("127.0.0.2:");
         for (String address : hello.addresses()) {
             int colon = address.lastIndexOf(':');
@@ -152,21 +148,16 @@ final class ElectionPortTest {
 
     @Test
     void aHelloMayHaveSeveralAddressesOrNone() throws Exception {
-        int port = open(2).start();
-        try (RawPeer three = new RawPeer(port);
-                RawPeer four = new RawPeer(port)) {
-            three.send(RawPeer.hello(3, "127.0.0.1:3888", "[::1]:3888"), RawPeer.framed(notification(1)));
-            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
-            four.send(RawPeer.hello(4), RawPeer.framed(notification(1)));
-            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
-        }
+        peer(hello(3, "127.0.0.1:3888", "[::1]:3888"), framed(notification(1)));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
+        peer(hello(4), framed(notification(1)));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
     }
 
     @Test
     void aLostConnectionIsReported() throws Exception {
-        int port = open(2).start();
         try (RawPeer three = new RawPeer(port)) {
-            three.send(RawPeer.hello(3), RawPeer.framed(notification(1)));
+            three.send(hello(3), framed(notification(1)));
             mailbox.next(Event.NotificationReceived.class);
         }
         assertThat(mailbox.next(Event.PeerLost.class).peer()).isEqualTo(new ServerId(3));
@@ -174,77 +165,60 @@ final class ElectionPortTest {
 
     @Test
     void aNewConnectionReplacesTheOldAndGetsTheLastNotification() throws Exception {
-        ElectionPort two = open(2);
-        int port = two.start();
         members(two, 3, Loopback.vacant());
-        try (RawPeer first = new RawPeer(port)) {
-            first.send(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1)));
-            mailbox.nextNotification();
-            two.notify(new ServerId(3), notification(5));
-            assertThat(first.readNotification()).isEqualTo(notification(5));
-            try (RawPeer second = new RawPeer(port)) {
-                second.send(RawPeer.hello(3, "127.0.0.1:3888"));
-                assertThat(second.readNotification()).isEqualTo(notification(5));
-                assertThat(first.isClosedSilently()).isTrue();
-            }
-        }
+        RawPeer first = peer(hello(3, "127.0.0.1:3888"), framed(notification(1)));
+        mailbox.nextNotification();
+        two.notify(new ServerId(3), notification(5));
+        assertThat(first.readNotification()).isEqualTo(notification(5));
+        RawPeer second = peer(hello(3, "127.0.0.1:3888"));
+        assertThat(second.readNotification()).isEqualTo(notification(5));
+        assertThat(first.isClosedSilently()).isTrue();
     }
 
     @Test
     void aLargerPeerGetsOnlyAHello() throws Exception {
-        ElectionPort two = open(2);
-        int port = two.start();
-        try (ServerSocket three = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            members(two, 3, (InetSocketAddress) three.getLocalSocketAddress());
-            two.notify(new ServerId(3), notification(5));
-            try (RawPeer woken = new RawPeer(three.accept())) {
-                var hello = woken.readHello();
-                assertThat(hello.server()).isEqualTo(new ServerId(2));
-                assertThat(hello.addresses()).containsExactly("127.0.0.1:" + port);
-                assertThat(woken.isClosedSilently()).isTrue();
-            }
-            // The hello is repeated until the peer dials back.
-            try (RawPeer again = new RawPeer(three.accept())) {
-                assertThat(again.readHello().server()).isEqualTo(new ServerId(2));
-            }
-            try (RawPeer back = new RawPeer(port)) {
-                back.send(RawPeer.hello(3, "127.0.0.1:3888"));
-                assertThat(back.readNotification()).isEqualTo(notification(5));
-            }
+        ServerSocket three = opened.add(Loopback.listen());
+        members(two, 3, Loopback.at(three.getLocalPort()));
+        two.notify(new ServerId(3), notification(5));
+        try (RawPeer woken = new RawPeer(three.accept())) {
+            var hello = woken.readHello();
+            assertThat(hello.server()).isEqualTo(new ServerId(2));
+            assertThat(hello.addresses()).containsExactly("127.0.0.1:" + port);
+            assertThat(woken.isClosedSilently()).isTrue();
         }
+        // The hello is repeated until the peer dials back.
+        try (RawPeer again = new RawPeer(three.accept())) {
+            assertThat(again.readHello().server()).isEqualTo(new ServerId(2));
+        }
+        RawPeer back = peer(hello(3, "127.0.0.1:3888"));
+        assertThat(back.readNotification()).isEqualTo(notification(5));
     }
 
     // ---- with a smaller peer, which is dialed
 
     @Test
     void smallerPeerIsDialledAndKept() throws Exception {
-        ElectionPort two = open(2);
-        two.start();
-        try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            members(two, 1, (InetSocketAddress) one.getLocalSocketAddress());
-            two.notify(new ServerId(1), notification(5));
-            try (RawPeer first = new RawPeer(one.accept())) {
-                assertThat(first.readHello().server()).isEqualTo(new ServerId(2));
-                assertThat(first.readNotification()).isEqualTo(notification(5));
-                first.send(RawPeer.framed(notification(6)));
-                assertThat(mailbox.nextNotification())
-                        .isEqualTo(new Event.NotificationReceived(new ServerId(1), notification(6)));
-            }
-            // After the connection is lost, the port reconnects and resends the last notification.
-            try (RawPeer second = new RawPeer(one.accept())) {
-                second.readHello();
-                assertThat(second.readNotification()).isEqualTo(notification(5));
-            }
+        ServerSocket one = opened.add(Loopback.listen());
+        members(two, 1, Loopback.at(one.getLocalPort()));
+        two.notify(new ServerId(1), notification(5));
+        try (RawPeer first = new RawPeer(one.accept())) {
+            assertThat(first.readHello().server()).isEqualTo(new ServerId(2));
+            assertThat(first.readNotification()).isEqualTo(notification(5));
+            first.send(framed(notification(6)));
+            assertThat(mailbox.nextNotification())
+                    .isEqualTo(new Event.NotificationReceived(new ServerId(1), notification(6)));
         }
+        // After the connection is lost, the port reconnects and resends the last notification.
+        RawPeer second = opened.add(new RawPeer(one.accept()));
+        second.readHello();
+        assertThat(second.readNotification()).isEqualTo(notification(5));
     }
 
     @Test
     void aPeerIsReportedAsUnknownOnlyOnceTheMembersAreSet() throws Exception {
-        ElectionPort two = open(2);
-        int port = two.start();
         Runnable hello = () -> {
             try (RawPeer one = new RawPeer(port)) {
-                one.send(RawPeer.hello(1, "127.0.0.1:3888"));
+                one.send(hello(1, "127.0.0.1:3888"));
                 assertThat(one.isClosedSilently()).isTrue();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -260,129 +234,117 @@ final class ElectionPortTest {
 
     @Test
     void smallerPeerIsDialledBackAtTheAddressOfItsHello() throws Exception {
-        ElectionPort two = open(2);
-        int port = two.start();
         members(two, 1, Loopback.vacant());
-        try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                RawPeer wakeUp = new RawPeer(port)) {
-            wakeUp.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
-            assertThat(wakeUp.isClosedSilently()).isTrue();
-            try (RawPeer kept = new RawPeer(one.accept())) {
-                assertThat(kept.readHello().server()).isEqualTo(new ServerId(2));
-                // A second hello closes the connection, since it shows that the peer has lost it.
-                try (RawPeer again = new RawPeer(port)) {
-                    again.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
-                    assertThat(kept.isClosedSilently()).isTrue();
-                    try (RawPeer next = new RawPeer(one.accept())) {
-                        assertThat(next.readHello().server()).isEqualTo(new ServerId(2));
-                    }
-                }
-            }
-        }
+        ServerSocket one = opened.add(Loopback.listen());
+        RawPeer wakeUp = peer(hello(1, "127.0.0.1:" + one.getLocalPort()));
+        assertThat(wakeUp.isClosedSilently()).isTrue();
+        RawPeer kept = opened.add(new RawPeer(one.accept()));
+        assertThat(kept.readHello().server()).isEqualTo(new ServerId(2));
+        // A second hello closes the connection, since it shows that the peer has lost it.
+        peer(hello(1, "127.0.0.1:" + one.getLocalPort()));
+        assertThat(kept.isClosedSilently()).isTrue();
+        RawPeer next = opened.add(new RawPeer(one.accept()));
+        assertThat(next.readHello().server()).isEqualTo(new ServerId(2));
     }
 
     @Test
     void serverThatTheConfigurationDoesNotKnowIsNotDialled() throws Exception {
-        ElectionPort two = open(2);
-        int port = two.start();
-        try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                ServerSocket known = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            members(two, 0, (InetSocketAddress) known.getLocalSocketAddress());
-            two.notify(new ServerId(1), notification(1));
-            try (RawPeer stranger = new RawPeer(port)) {
-                stranger.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
-                assertThat(stranger.isClosedSilently()).isTrue();
-            }
-            // If the unknown server were dialed, that would happen before the known one is dialed.
-            two.notify(new ServerId(0), notification(1));
-            try (RawPeer dialed = new RawPeer(known.accept())) {
-                dialed.readHello();
-            }
-            one.setSoTimeout(1);
-            assertThatThrownBy(one::accept).isInstanceOf(IOException.class);
+        ServerSocket one = opened.add(Loopback.listen());
+        ServerSocket known = opened.add(Loopback.listen());
+        members(two, 0, Loopback.at(known.getLocalPort()));
+        two.notify(new ServerId(1), notification(1));
+        RawPeer stranger = peer(hello(1, "127.0.0.1:" + one.getLocalPort()));
+        assertThat(stranger.isClosedSilently()).isTrue();
+        // If the unknown server were dialed, that would happen before the known one is dialed.
+        two.notify(new ServerId(0), notification(1));
+        try (RawPeer dialed = new RawPeer(known.accept())) {
+            dialed.readHello();
         }
+        one.setSoTimeout(1);
+        assertThatThrownBy(one::accept).isInstanceOf(IOException.class);
     }
 
     // ---- failures
 
     @Test
-    void aSilentPeerTimesOutWithoutBlockingOthers() throws Exception {
-        var settings =
-                new ElectionSettings(new ServerId(2), List.of(Loopback.ANY_PORT), List.of(), 1, 5_000, 3_000, false);
-        ElectionPort two = open(new ElectionPort(settings, PeerSecurity.NONE, mailbox));
-        int port = two.start();
-        try (RawPeer silent = new RawPeer(port);
-                RawPeer three = new RawPeer(port)) {
-            three.send(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1)));
-            mailbox.nextNotification();
-            assertThat(silent.isClosedSilently()).isTrue();
-            // The timeout applies only to the hello.
-            three.send(RawPeer.framed(notification(2)));
-            assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
+    void aSilentPeerBlocksNoOther() throws Exception {
+        RawPeer silent = peer();
+        peer(hello(3, "127.0.0.1:3888"), framed(notification(1)));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
+        silent.send(hello(4), framed(notification(1)));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
+    }
+
+    @Test
+    void aSilentPeerTimesOut() throws Exception {
+        var settings = new ElectionSettings(new ServerId(2), List.of(Loopback.ANY_PORT), List.of(), 1, 5_000, 1, false);
+        ElectionPort strict = opened.add(new ElectionPort(settings, PeerSecurity.NONE, mailbox));
+        assertThat(opened.add(new RawPeer(strict.start())).isClosedSilently()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTimeoutAppliesOnlyToTheHello(boolean sendsHello) {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.freezeTime();
+        ElectionConnection connection = new ElectionConnection(two, channel, null);
+        channel.pipeline().addLast(connection);
+        connection.expectHello(1000);
+        if (sendsHello) {
+            channel.writeInbound(Unpooled.wrappedBuffer(hello(3)));
         }
+        channel.advanceTimeBy(2, TimeUnit.SECONDS);
+        channel.runPendingTasks();
+        assertThat(channel.isOpen()).isEqualTo(sendsHello);
+        channel.finishAndReleaseAll();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, 512 * 1024 + 1, Integer.MAX_VALUE})
     void impossibleLengthClosesOnlyItsConnection(int length) throws Exception {
-        int port = open(2).start();
-        try (RawPeer three = new RawPeer(port);
-                RawPeer four = new RawPeer(port)) {
-            four.send(RawPeer.hello(4, "127.0.0.1:3888"), RawPeer.framed(notification(1)));
-            mailbox.nextNotification();
-            three.send(RawPeer.hello(3, "127.0.0.1:3888"), RawClient.length(length));
-            assertThat(three.isClosedSilently()).isTrue();
-            four.send(RawPeer.framed(notification(2)));
-            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
-        }
+        RawPeer four = peer(hello(4, "127.0.0.1:3888"), framed(notification(1)));
+        mailbox.nextNotification();
+        RawPeer three = peer(hello(3, "127.0.0.1:3888"), RawClient.length(length));
+        assertThat(three.isClosedSilently()).isTrue();
+        four.send(framed(notification(2)));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
     }
 
     @Test
     void aMalformedNotificationIsIgnored() throws Exception {
-        int port = open(2).start();
-        try (RawPeer three = new RawPeer(port)) {
-            three.send(
-                    RawPeer.hello(3, "127.0.0.1:3888"),
-                    RawClient.framed(new byte[36]),
-                    RawClient.framed(new byte[] {1}),
-                    RawPeer.framed(notification(2)));
-            assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
-        }
+        peer(
+                hello(3, "127.0.0.1:3888"),
+                RawClient.framed(new byte[36]),
+                RawClient.framed(new byte[] {1}),
+                framed(notification(2)));
+        assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
     }
 
     @Test
     void anInvalidHelloClosesTheConnection() throws Exception {
-        int port = open(2).start();
-        try (RawPeer wrong = new RawPeer(port);
-                RawPeer impostor = new RawPeer(port)) {
-            wrong.send(RawClient.length(-1), RawClient.length(-1));
-            assertThat(wrong.isClosedSilently()).isTrue();
-            impostor.send(RawPeer.hello(2, "127.0.0.1:3888"));
-            assertThat(impostor.isClosedSilently()).isTrue();
-        }
+        RawPeer wrong = peer(RawClient.length(-1), RawClient.length(-1));
+        assertThat(wrong.isClosedSilently()).isTrue();
+        RawPeer impostor = peer(hello(2, "127.0.0.1:3888"));
+        assertThat(impostor.isClosedSilently()).isTrue();
     }
 
     @Test
     void busyPortIsReportedInOneSentence() throws Exception {
-        InetSocketAddress taken = Loopback.at(open(1).start());
-        ElectionPort two = open(2, taken, mailbox);
-        assertThatThrownBy(two::start)
+        assertThatThrownBy(open(1, Loopback.at(port), mailbox)::start)
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for elections on ")
-                .hasMessageContaining(":" + taken.getPort());
+                .hasMessageContaining(":" + port);
     }
 
-    private ElectionPort open(long id) {
-        return open(id, Loopback.ANY_PORT, mailbox);
+    /// Connects to server 2, and sends the parts with one write.
+    private RawPeer peer(byte[]... parts) throws IOException {
+        RawPeer peer = opened.add(new RawPeer(port));
+        peer.send(parts);
+        return peer;
     }
 
     private ElectionPort open(long id, InetSocketAddress address, Mailbox inbox) {
-        return open(RawPeer.port(id, inbox, address));
-    }
-
-    private ElectionPort open(ElectionPort port) {
-        opened.add(port);
-        return port;
+        return opened.add(RawPeer.port(id, inbox, address));
     }
 
     private static void members(ElectionPort port, long other, InetSocketAddress address) {

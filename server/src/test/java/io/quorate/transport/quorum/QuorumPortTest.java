@@ -3,6 +3,7 @@ package io.quorate.transport.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Loopback;
+import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.model.Acl;
@@ -22,14 +23,9 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.runtime.disk.TreeReceiver;
-import io.quorate.transport.Mailbox;
-import io.quorate.transport.PeerSecurity;
-import io.quorate.transport.SocketLoops;
+import io.quorate.transport.QuorumPortFixture;
 import io.quorate.tree.Tree;
-import io.quorate.tree.TreeBuilder;
 import java.io.DataInputStream;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -38,31 +34,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// A leader's and a learner's port in one JVM, or one of them with a test socket as the other side.
-final class QuorumPortTest {
-    private static final LinkId DIALED = new LinkId(-1);
+final class QuorumPortTest extends QuorumPortFixture {
     private static final PeerMessage.FromLearner LEARNER_INFO =
             new PeerMessage.LearnerInfo(false, 3, new ServerId(2), PeerCodec.PROTOCOL_VERSION, 0);
 
-    private final Mailbox leaders = new Mailbox();
-    private final Mailbox learners = new Mailbox();
-    private final SocketLoops loops = new SocketLoops(1);
-    private final QuorumPort leader = port(leaders, QuorumSettings.listeningOn(Loopback.ANY_PORT));
-    private final QuorumPort learner = port(learners, QuorumSettings.listeningOn(Loopback.ANY_PORT));
-
-    @AfterEach
-    void close() {
-        learner.close();
-        leader.close();
-        loops.close();
-    }
-
     @Test
     void leaderAndLearnerTalk() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         sendNow(learner, DIALED, LEARNER_INFO);
         assertThat(leaders.next(Event.FromLearner.class)).isEqualTo(new Event.FromLearner(accepted, LEARNER_INFO));
 
@@ -83,10 +65,8 @@ final class QuorumPortTest {
 
     @Test
     void aBroadcastReachesAllLearners() throws Exception {
-        LinkId first = connect();
-        learner.dial(new LinkId(-2), List.of(leadersAddress()), Loopback.TIMEOUT_MILLIS);
-        learners.next(Event.LeaderConnected.class);
-        LinkId second = leaders.next(Event.LearnerConnected.class).link();
+        LinkId first = connect(DIALED, leadersAddress());
+        LinkId second = connect(new LinkId(-2), leadersAddress());
         List<PeerMessage.FromLeader> sent =
                 List.of(new PeerMessage.Commit(Zxid.of(1, 1)), new PeerMessage.NewLeader(new Zxid(9), "config"));
         for (PeerMessage.FromLeader message : sent) {
@@ -111,7 +91,7 @@ final class QuorumPortTest {
 
     @Test
     void latenciesAreRecordedPerLearner() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         sendNow(learner, DIALED, LEARNER_INFO);
         leaders.next(Event.FromLearner.class);
         TxnHeader header = new TxnHeader(new SessionId(1), 1, Zxid.of(1, 1), 0);
@@ -131,7 +111,7 @@ final class QuorumPortTest {
 
     @Test
     void aCommitIsSentWithoutAFollowingProposal() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         for (int counter = 1; counter <= 3; counter++) {
             PeerMessage commit = new PeerMessage.Commit(Zxid.of(1, counter));
             sendNow(leader, accepted, commit);
@@ -141,21 +121,21 @@ final class QuorumPortTest {
 
     @Test
     void aClosedLinkIsReportedOnceOnBothSides() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         learner.drop(DIALED);
         assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
         assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
         learner.drop(DIALED);
         leader.drop(accepted);
         sendNow(leader, accepted, new PeerMessage.UpToDate());
-        close();
+        opened.close();
         assertThat(learners.nextIfAny()).isNull();
         assertThat(leaders.nextIfAny()).isNull();
     }
 
     @Test
     void messagesBeforeADropAreSent() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         PeerMessage commit = new PeerMessage.Commit(Zxid.of(1, 1));
         sendNow(leader, accepted, new PeerMessage.UpToDate());
         leader.send(accepted, commit);
@@ -165,18 +145,14 @@ final class QuorumPortTest {
         learners.next(Event.LinkLost.class);
     }
 
-    @Test
-    void anUnansweredDialIsALostLink() throws Exception {
-        learner.dial(DIALED, List.of(Loopback.vacant()), Loopback.TIMEOUT_MILLIS);
+    /// The dial ends at its timeout, or after its last attempt.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 60_000})
+    void anUnansweredDialIsALostLink(int timeoutMillis) throws Exception {
+        learner.dial(DIALED, List.of(Loopback.vacant()), timeoutMillis);
         assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
-        close();
+        opened.close();
         assertThat(learners.nextIfAny()).isNull();
-    }
-
-    @Test
-    void aDialTimesOut() throws Exception {
-        learner.dial(DIALED, List.of(Loopback.vacant()), 1);
-        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
     }
 
     @Test
@@ -184,34 +160,28 @@ final class QuorumPortTest {
         learner.dial(DIALED, List.of(Loopback.vacant()), 60_000);
         learner.drop(DIALED);
         assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
-        close();
+        opened.close();
         assertThat(learners.nextIfAny()).isNull();
     }
 
     @Test
     void oneAddressThatAnswersIsEnough() throws Exception {
-        leader.acceptLearners(true);
-        InetSocketAddress named = InetSocketAddress.createUnresolved(
-                "localhost", leader.learnersPort().orElseThrow());
-        learner.dial(DIALED, List.of(Loopback.vacant(), named), Loopback.TIMEOUT_MILLIS);
-        learners.next(Event.LeaderConnected.class);
-        leaders.next(Event.LearnerConnected.class);
+        InetSocketAddress named =
+                InetSocketAddress.createUnresolved("localhost", leadersAddress().getPort());
+        connect(DIALED, Loopback.vacant(), named);
     }
 
     @Test
     void learnersAreAcceptedAtEveryAddress() throws Exception {
         List<InetSocketAddress> addresses =
                 List.of(Loopback.vacant(), new InetSocketAddress("127.0.0.2", Ports.reserve()));
-        try (QuorumPort several = leaderWith(addresses, List.of(), 1 << 20)) {
-            several.acceptLearners(true);
-            for (int i = 0; i < addresses.size(); i++) {
-                learner.dial(new LinkId(-10 - i), List.of(addresses.get(i)), Loopback.TIMEOUT_MILLIS);
-                learners.next(Event.LeaderConnected.class);
-                leaders.next(Event.LearnerConnected.class);
-            }
-            several.acceptLearners(false);
-            assertThat(several.learnersPort()).isEmpty();
+        QuorumPort several = leaderWith(addresses, List.of(), 1 << 20);
+        several.acceptLearners(true);
+        for (int i = 0; i < addresses.size(); i++) {
+            connect(new LinkId(-10 - i), addresses.get(i));
         }
+        several.acceptLearners(false);
+        assertThat(several.learnersPort()).isEmpty();
     }
 
     @Test
@@ -223,23 +193,13 @@ final class QuorumPortTest {
             patient.acceptLearners(true);
             assertThat(patient.learnersPort()).isEmpty();
         }
-        try (patient) {
-            // A dial may use up its attempts before the port opens, so it may have to be repeated.
-            Event end;
-            long link = -1;
-            do {
-                learner.dial(new LinkId(link), List.of(address), Loopback.TIMEOUT_MILLIS);
-                link--;
-                end = learners.next(Event.class);
-            } while (end instanceof Event.LinkLost);
-            assertThat(end).isInstanceOf(Event.LeaderConnected.class);
-            leaders.next(Event.LearnerConnected.class);
-        }
+        Eventually.holds("the port is open", () -> patient.learnersPort().isPresent());
+        connect(DIALED, address);
     }
 
     @Test
     void closingThePortDropsAllLearners() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         leader.acceptLearners(false);
         assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
         learners.next(Event.LinkLost.class);
@@ -250,26 +210,21 @@ final class QuorumPortTest {
 
     @Test
     void closingThePortReleasesItAtOnce() throws Exception {
-        try (QuorumPort port = port(leaders, QuorumSettings.listeningOn(Loopback.vacant()))) {
-            port.acceptLearners(true);
-            int number = port.learnersPort().orElseThrow();
-            port.acceptLearners(false);
-            try (ServerSocket other = new ServerSocket(number, 1, InetAddress.getLoopbackAddress())) {
-                assertThat(other.getLocalPort()).isEqualTo(number);
-            }
-        }
+        QuorumPort port = port(leaders, QuorumSettings.listeningOn(Loopback.vacant()));
+        port.acceptLearners(true);
+        int number = port.learnersPort().orElseThrow();
+        port.acceptLearners(false);
+        ServerSocket other = opened.add(new ServerSocket(number, 1, InetAddress.getLoopbackAddress()));
+        assertThat(other.getLocalPort()).isEqualTo(number);
     }
 
     // ---- bytes
 
     @Test
     void packetsMayArriveByteByByte() throws Exception {
-        leader.acceptLearners(true);
         try (Socket socket = socketToLeader()) {
-            JuteWriter out = new JuteWriter();
-            PeerCodec.write(LEARNER_INFO, out);
-            PeerCodec.write(new PeerMessage.LearnerPing(Zxid.ZERO, Map.of(new SessionId(5), 4000)), out);
-            for (byte one : out.toByteArray()) {
+            for (byte one :
+                    encoded(LEARNER_INFO, new PeerMessage.LearnerPing(Zxid.ZERO, Map.of(new SessionId(5), 4000)))) {
                 socket.getOutputStream().write(one);
             }
             leaders.next(Event.LearnerConnected.class);
@@ -282,31 +237,29 @@ final class QuorumPortTest {
     /// Consecutive ACKs of txns may be merged. The ACK of an epoch's start means something else, and is kept.
     @Test
     void theLastOfSeveralAcknowledgementsIsNeverLeftOut() throws Exception {
-        leader.acceptLearners(true);
-        try (Socket socket = socketToLeader()) {
-            JuteWriter out = new JuteWriter();
-            PeerCodec.write(new PeerMessage.Ack(Zxid.startOf(1)), out);
-            for (int counter = 1; counter <= 3; counter++) {
-                PeerCodec.write(new PeerMessage.Ack(Zxid.of(1, counter)), out);
-            }
-            PeerCodec.write(new PeerMessage.LearnerPing(Zxid.ZERO, Map.of()), out);
-            PeerCodec.write(new PeerMessage.Ack(Zxid.of(1, 4)), out);
-            socket.getOutputStream().write(out.toByteArray());
-            leaders.next(Event.LearnerConnected.class);
-            List<PeerMessage> received = new ArrayList<>();
-            while (!received.contains(new PeerMessage.Ack(Zxid.of(1, 4)))) {
-                received.add(leaders.next(Event.FromLearner.class).message());
-            }
-            assertThat(received)
-                    .startsWith(new PeerMessage.Ack(Zxid.startOf(1)))
-                    .containsSubsequence(
-                            new PeerMessage.Ack(Zxid.of(1, 3)), new PeerMessage.LearnerPing(Zxid.ZERO, Map.of()));
+        Socket socket = socketToLeader();
+        JuteWriter out = new JuteWriter();
+        PeerCodec.write(new PeerMessage.Ack(Zxid.startOf(1)), out);
+        for (int counter = 1; counter <= 3; counter++) {
+            PeerCodec.write(new PeerMessage.Ack(Zxid.of(1, counter)), out);
         }
+        PeerCodec.write(new PeerMessage.LearnerPing(Zxid.ZERO, Map.of()), out);
+        PeerCodec.write(new PeerMessage.Ack(Zxid.of(1, 4)), out);
+        socket.getOutputStream().write(out.toByteArray());
+        leaders.next(Event.LearnerConnected.class);
+        List<PeerMessage> received = new ArrayList<>();
+        while (!received.contains(new PeerMessage.Ack(Zxid.of(1, 4)))) {
+            received.add(leaders.next(Event.FromLearner.class).message());
+        }
+        assertThat(received)
+                .startsWith(new PeerMessage.Ack(Zxid.startOf(1)))
+                .containsSubsequence(
+                        new PeerMessage.Ack(Zxid.of(1, 3)), new PeerMessage.LearnerPing(Zxid.ZERO, Map.of()));
     }
 
     @Test
     void anOversizedPacketClosesOnlyItsOwnLink() throws Exception {
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         try (Socket socket = socketToLeader()) {
             LinkId bad = leaders.next(Event.LearnerConnected.class).link();
             JuteWriter out = new JuteWriter();
@@ -324,65 +277,56 @@ final class QuorumPortTest {
     @Test
     void observersUseASeparatePort() throws Exception {
         InetSocketAddress own = Loopback.vacant();
-        try (QuorumPort master = leaderWith(List.of(Loopback.ANY_PORT), List.of(own), 1 << 20)) {
-            master.acceptObservers(true);
-            assertThat(master.learnersPort()).isEmpty();
-            learner.dial(DIALED, List.of(own), Loopback.TIMEOUT_MILLIS);
-            learners.next(Event.LeaderConnected.class);
-            LinkId accepted = leaders.next(Event.LearnerConnected.class).link();
+        QuorumPort master = leaderWith(List.of(Loopback.ANY_PORT), List.of(own), 1 << 20);
+        master.acceptObservers(true);
+        assertThat(master.learnersPort()).isEmpty();
+        LinkId accepted = connect(DIALED, own);
 
-            master.acceptObservers(false);
-            assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
-            master.acceptLearners(true);
-            assertThat(master.learnersPort()).isPresent();
-            learner.dial(new LinkId(-2), List.of(own), Loopback.TIMEOUT_MILLIS);
-            assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
-            assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(new LinkId(-2));
-        }
+        master.acceptObservers(false);
+        assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
+        master.acceptLearners(true);
+        assertThat(master.learnersPort()).isPresent();
+        learner.dial(new LinkId(-2), List.of(own), Loopback.TIMEOUT_MILLIS);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(new LinkId(-2));
     }
 
     @Test
     void peerThatDoesNotReadIsDropped() throws Exception {
-        try (QuorumPort strict = leaderWith(List.of(Loopback.ANY_PORT), List.of(), 1 << 20)) {
-            strict.acceptLearners(true);
-            try (Socket socket = Loopback.connect(strict.learnersPort().orElseThrow())) {
-                LinkId link = leaders.next(Event.LearnerConnected.class).link();
-                PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
-                for (int i = 0; i < 64; i++) {
-                    sendNow(strict, link, large);
-                }
-                assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(link);
-                assertThat(socket.isConnected()).isTrue();
-            }
+        QuorumPort strict = leaderWith(List.of(Loopback.ANY_PORT), List.of(), 1 << 20);
+        strict.acceptLearners(true);
+        opened.add(Loopback.connect(strict.learnersPort().orElseThrow()));
+        LinkId link = leaders.next(Event.LearnerConnected.class).link();
+        PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
+        for (int i = 0; i < 64; i++) {
+            sendNow(strict, link, large);
         }
+        assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(link);
     }
 
     /// Several slow peers together must not exceed the memory limit.
     @Test
     void slowPeersAreDroppedAtTheSharedOutputLimit() throws Exception {
-        try (QuorumPort strict = leaderWith(List.of(Loopback.ANY_PORT), List.of(), 64 << 20)) {
-            strict.acceptLearners(true);
-            int port = strict.learnersPort().orElseThrow();
-            try (Socket slow = Loopback.connect(port);
-                    Socket slower = Loopback.connect(port);
-                    Socket fast = Loopback.connect(port)) {
-                List<LinkId> links = new ArrayList<>();
-                for (int i = 0; i < 3; i++) {
-                    links.add(leaders.next(Event.LearnerConnected.class).link());
-                }
-                LinkId reading = links.removeLast();
-                PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
-                // Each link alone stays below the limit.
-                for (int i = 0; i < 60; i++) {
-                    links.forEach(link -> strict.send(link, large));
-                    strict.flush();
-                }
-                assertThat(leaders.next(Event.LinkLost.class).link()).isIn(links);
-                sendNow(strict, reading, LEARNER_INFO);
-                assertThat(fast.getInputStream().read()).isNotNegative();
-                assertThat(slow.isConnected() && slower.isConnected()).isTrue();
-            }
+        QuorumPort strict = leaderWith(List.of(Loopback.ANY_PORT), List.of(), 64 << 20);
+        strict.acceptLearners(true);
+        int port = strict.learnersPort().orElseThrow();
+        opened.add(Loopback.connect(port));
+        opened.add(Loopback.connect(port));
+        Socket fast = opened.add(Loopback.connect(port));
+        List<LinkId> links = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            links.add(leaders.next(Event.LearnerConnected.class).link());
         }
+        LinkId reading = links.removeLast();
+        PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
+        // Each link alone stays below the limit.
+        for (int i = 0; i < 60; i++) {
+            links.forEach(link -> strict.send(link, large));
+            strict.flush();
+        }
+        assertThat(leaders.next(Event.LinkLost.class).link()).isIn(links);
+        sendNow(strict, reading, LEARNER_INFO);
+        assertThat(fast.getInputStream().read()).isNotNegative();
     }
 
     // ---- snapshots
@@ -390,7 +334,7 @@ final class QuorumPortTest {
     @Test
     void snapshotArrivesInItsPlaceAmongMessages() throws Exception {
         Tree tree = largeTree();
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         leader.send(accepted, new PeerMessage.LeaderInfo(4, PeerCodec.PROTOCOL_VERSION));
         leader.send(accepted, new PeerMessage.Snap(tree.zxid()));
         leader.sendSnapshot(accepted, tree, SnapshotPart.NONE);
@@ -411,7 +355,7 @@ final class QuorumPortTest {
     @Test
     void snapshotMayBeFollowedByAnother() throws Exception {
         Tree tree = Tree.initial();
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         for (int i = 0; i < 3; i++) {
             leader.send(accepted, new PeerMessage.Snap(tree.zxid()));
             leader.sendSnapshot(accepted, tree, SnapshotPart.NONE);
@@ -427,24 +371,17 @@ final class QuorumPortTest {
     @Test
     void anInterruptedSnapshotIsResumedOnTheNextLink() throws Exception {
         Tree tree = largeTree();
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            learner.dial(
-                    new LinkId(-99),
-                    List.of((InetSocketAddress) server.getLocalSocketAddress()),
-                    Loopback.TIMEOUT_MILLIS);
-            try (Socket socket = server.accept()) {
-                JuteWriter out = new JuteWriter();
-                PeerCodec.write(new PeerMessage.Snap(tree.zxid()), out);
-                int packetBytes = out.size();
-                SnapshotEncoder.forStream(tree).forEachRemaining(out::writeBytes);
-                socket.getOutputStream().write(out.buffer(), 0, packetBytes + 3_000_001);
-            }
+        try (Socket socket = socketToLearner(new LinkId(-99))) {
+            JuteWriter out = new JuteWriter();
+            PeerCodec.write(new PeerMessage.Snap(tree.zxid()), out);
+            int packetBytes = out.size();
+            SnapshotEncoder.forStream(tree).forEachRemaining(out::writeBytes);
+            socket.getOutputStream().write(out.buffer(), 0, packetBytes + 3_000_001);
         }
-        learners.next(Event.LeaderConnected.class);
         learners.next(Event.FromLeader.class);
         learners.next(Event.LinkLost.class);
 
-        LinkId accepted = connect();
+        LinkId accepted = connect(DIALED, leadersAddress());
         sendNow(learner, DIALED, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
         SnapshotPart held =
                 ((PeerMessage.AckEpoch) leaders.next(Event.FromLearner.class).message()).received();
@@ -461,24 +398,18 @@ final class QuorumPortTest {
 
     @Test
     void damagedSnapshotLosesTheLink() throws Exception {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            learner.dial(DIALED, List.of((InetSocketAddress) server.getLocalSocketAddress()), Loopback.TIMEOUT_MILLIS);
-            try (Socket socket = server.accept()) {
-                JuteWriter out = new JuteWriter();
-                PeerCodec.write(new PeerMessage.Snap(new Zxid(1)), out);
-                out.writeInt(-7);
-                socket.getOutputStream().write(out.toByteArray());
-                learners.next(Event.LeaderConnected.class);
-                learners.next(Event.FromLeader.class);
-                learners.next(Event.LinkLost.class);
-            }
-        }
+        Socket socket = socketToLearner(DIALED);
+        JuteWriter out = new JuteWriter();
+        PeerCodec.write(new PeerMessage.Snap(new Zxid(1)), out);
+        out.writeInt(-7);
+        socket.getOutputStream().write(out.toByteArray());
+        learners.next(Event.FromLeader.class);
+        learners.next(Event.LinkLost.class);
     }
 
     @Test
     void learnerThatLeavesInTheMiddleOfASnapshotIsLost() throws Exception {
         Tree tree = largeTree();
-        leader.acceptLearners(true);
         LinkId link;
         try (Socket socket = socketToLeader()) {
             link = leaders.next(Event.LearnerConnected.class).link();
@@ -504,37 +435,10 @@ final class QuorumPortTest {
         return tree;
     }
 
-    private LinkId connect() throws InterruptedException {
-        leader.acceptLearners(true);
-        learner.dial(DIALED, List.of(leadersAddress()), Loopback.TIMEOUT_MILLIS);
-        assertThat(learners.next(Event.LeaderConnected.class).link()).isEqualTo(DIALED);
-        LinkId accepted = leaders.next(Event.LearnerConnected.class).link();
-        assertThat(accepted.value()).isPositive();
-        return accepted;
-    }
-
-    private InetSocketAddress leadersAddress() {
-        return Loopback.at(leader.learnersPort().orElseThrow());
-    }
-
-    private Socket socketToLeader() throws IOException {
-        return Loopback.connect(leader.learnersPort().orElseThrow());
-    }
-
-    private static void sendNow(QuorumPort port, LinkId link, PeerMessage message) {
-        port.send(link, message);
-        port.flush();
-    }
-
     private QuorumPort leaderWith(
             List<InetSocketAddress> listen, List<InetSocketAddress> forObservers, long maxOutboundBytes) {
         return port(
                 leaders,
                 new QuorumSettings(listen, forObservers, JuteReader.MAX_BUFFER_BYTES, maxOutboundBytes, 10, 100));
-    }
-
-    private QuorumPort port(Mailbox mailbox, QuorumSettings settings) {
-        return new QuorumPort(
-                loops, settings, PeerSecurity.NONE, mailbox, zxid -> new TreeReceiver(zxid, new TreeBuilder()));
     }
 }

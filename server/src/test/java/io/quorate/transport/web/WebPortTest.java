@@ -9,7 +9,6 @@ import io.quorate.Loopback;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -23,8 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,9 +34,14 @@ final class WebPortTest {
     private final CompletableFuture<Boolean> gone = new CompletableFuture<>();
     private final CompletableFuture<Boolean> slowBegan = new CompletableFuture<>();
     private final CompletableFuture<String> slowMayEnd = new CompletableFuture<>();
+
+    @AutoClose
     private final WebPort web = new WebPort("tests", Encryption.NONE, this::answer);
+
+    @AutoClose
     private final HttpClient client = HttpClient.newHttpClient();
-    private int port;
+
+    private final int port = web.start(Loopback.ANY_PORT);
 
     private WebResponse answer(WebRequest request) throws IOException {
         return switch (request.path()) {
@@ -75,17 +78,6 @@ final class WebPortTest {
         };
     }
 
-    @BeforeEach
-    void start() {
-        port = web.start(Loopback.ANY_PORT);
-    }
-
-    @AfterEach
-    void close() {
-        client.close();
-        web.close();
-    }
-
     private HttpRequest.Builder to(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .version(HttpClient.Version.HTTP_1_1);
@@ -96,8 +88,7 @@ final class WebPortTest {
     }
 
     private Socket open(String firstBytes) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(10_000);
+        Socket socket = Loopback.connect(port);
         socket.getOutputStream().write(firstBytes.getBytes(US_ASCII));
         return socket;
     }
@@ -165,7 +156,8 @@ final class WebPortTest {
         try (Socket socket = Loopback.connect(port)) {
             for (byte drop : request.getBytes(US_ASCII)) {
                 socket.getOutputStream().write(drop);
-                Thread.sleep(1);
+                // A round trip on another connection lets the server read this byte alone.
+                assertThat(exchange(port, request)).endsWith("hello x");
             }
             assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
                     .endsWith("hello x");

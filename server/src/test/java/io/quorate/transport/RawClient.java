@@ -1,12 +1,11 @@
 package io.quorate.transport;
 
 import io.quorate.Loopback;
+import io.quorate.harness.FrameSocket;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -17,55 +16,27 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ConnectRequest;
 
 /// A client on a plain socket, which sends any bytes that a test wants.
-public class RawClient implements AutoCloseable {
-    private final Socket socket;
-    final DataInputStream in;
-
+public class RawClient extends FrameSocket {
     public RawClient(int port) throws IOException {
-        this(Loopback.connect(port));
+        super(port, Loopback.TIMEOUT_MILLIS);
     }
 
     RawClient(Socket socket) throws IOException {
-        this.socket = socket;
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-    }
-
-    Socket socket() {
-        return socket;
+        super(socket, Loopback.TIMEOUT_MILLIS);
     }
 
     /// Sends all parts with one write.
     public void send(byte[]... parts) throws IOException {
-        socket.getOutputStream().write(concat(parts));
+        sendBytes(concat(parts));
     }
 
     public void send(String ascii) throws IOException {
         send(ascii.getBytes(StandardCharsets.US_ASCII));
     }
 
-    public byte[] readFrame() throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        return frame;
-    }
-
-    /// Reads until the server closes the connection.
-    String readToTheEnd() throws IOException {
-        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
-
     /// Whether the server closes or resets the connection without sending anything.
     public boolean isClosedSilently() throws IOException {
-        try {
-            return in.read() < 0;
-        } catch (java.net.SocketException _) {
-            return true;
-        }
-    }
-
-    @Override
-    public void close() throws IOException {
-        socket.close();
+        return isEndedWithin(Loopback.TIMEOUT_MILLIS);
     }
 
     // ---- bytes

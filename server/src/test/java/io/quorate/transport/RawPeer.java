@@ -10,34 +10,31 @@ import io.quorate.protocol.peer.Vote;
 import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.election.ElectionSettings;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.Arrays;
 import java.util.List;
 
 /// An election peer on a plain socket.
 public final class RawPeer extends RawClient {
-    private static final int PIECE_BYTES = 4096;
-
     public RawPeer(int port) throws IOException {
-        this(Loopback.connect(port));
+        super(port);
     }
 
     public RawPeer(Socket socket) throws IOException {
         super(socket);
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(Loopback.TIMEOUT_MILLIS);
     }
 
     /// Reads the hello, which must arrive in one piece, because ZooKeeper reads the address with a single call.
     public ElectionCodec.Hello readHello() throws IOException {
-        byte[] piece = new byte[PIECE_BYTES];
-        in.mark(PIECE_BYTES);
-        int read = Math.max(0, in.read(piece));
-        int size = ElectionCodec.sizeOfHello(piece, 0, read);
-        in.reset();
-        in.skipNBytes(size);
-        return ElectionCodec.readHello(Arrays.copyOf(piece, size));
+        InputStream in = socket().getInputStream();
+        byte[] hello = in.readNBytes(1);
+        for (int left = in.available();
+                left > 0 && ElectionCodec.sizeOfHello(hello, 0, hello.length) != hello.length;
+                left--) {
+            hello = concat(hello, in.readNBytes(1));
+        }
+        return ElectionCodec.readHello(hello);
     }
 
     public ElectionNotification readNotification() throws IOException {

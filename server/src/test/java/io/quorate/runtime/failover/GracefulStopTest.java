@@ -1,7 +1,6 @@
 package io.quorate.runtime.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.CapturedLog;
 import io.quorate.harness.Eventually;
@@ -11,7 +10,6 @@ import io.quorate.replica.Status;
 import io.quorate.runtime.InProcessEnsemble;
 import io.quorate.runtime.InProcessEnsemble.Member;
 import io.quorate.transport.RawClient;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -38,7 +36,9 @@ final class GracefulStopTest {
             long epoch = leader.server().status().epoch();
 
             Thread stop = Thread.ofPlatform().start(leader.server()::close);
-            assertThatThrownBy(leaving::readFrame).isInstanceOf(EOFException.class);
+            assertThat(leaving.socket().getInputStream().read())
+                    .as("closed without a reset")
+                    .isNegative();
             List<Status> atClose =
                     others.stream().map(other -> other.server().status()).toList();
             stop.join();

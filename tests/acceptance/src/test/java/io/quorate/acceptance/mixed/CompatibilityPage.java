@@ -14,17 +14,18 @@ final class CompatibilityPage {
 
     private static final String NOT_APPLICABLE = "–";
 
+    /// Features with equal results share a row.
+    private static final String NEXT_NAME = "; ";
+
     private static final String INTRODUCTION = """
             # Compatibility with Apache ZooKeeper
 
-            Quorate's servers work in one ensemble with Apache's, and each can start from the other's data directory. The table shows
-            what was tested with three servers of Quorate and of Apache ZooKeeper 3.10.0, 3.9.7 and 3.8.6. Directories are exchanged
-            with 3.10.0 unless a row names another release. For replacing the servers of a running ensemble, see
-            [migrating](migrating.md).
+            Quorate's servers work in one ensemble with ZooKeeper's, and each can start from the other's data directory, so you
+            can [migrate](migrating.md) a running ensemble. `CompatibilityTest` writes this table from runs of three servers
+            with ZooKeeper 3.10.0, 3.9.7 and 3.8.6. Directories are exchanged with 3.10.0 unless a row names another release.
 
-            `yes`: it works through every server. `diff`, `trunc`, `snap`: how the server was synchronised; it then had the same data
-            as the others. `–`: does not apply, or is not tested here. A test, `CompatibilityTest`, writes this page from what it sees.
-            Every build repeats the most important cells with 3.10.0, `./check long` all of them, also with five servers.
+            `yes`: it works through every server. `diff`, `trunc`, `snap`: how the server was synchronized. `–`: not applicable,
+            or not tested.
 
             """;
 
@@ -64,10 +65,12 @@ final class CompatibilityPage {
     }
 
     private static Map<String, List<String>> lines(String written) {
-        return written.lines()
-                .filter(line -> line.startsWith("| "))
-                .map(line -> List.of(line.split(" *\\| *", -1)))
-                .collect(Collectors.toMap(cells -> cells.get(1), cells -> cells, (first, _) -> first));
+        Map<String, List<String>> lines = new LinkedHashMap<>();
+        written.lines().filter(line -> line.startsWith("| ")).forEach(line -> {
+            List<String> cells = List.of(line.split(" *\\| *", -1));
+            List.of(cells.get(1).split(NEXT_NAME, -1)).forEach(name -> lines.put(name, cells));
+        });
+        return lines;
     }
 
     private static String cell(Map<String, List<String>> lines, String name, Column column) {
@@ -82,13 +85,14 @@ final class CompatibilityPage {
         Map<String, List<String>> lines = lines(written);
         String titles = Arrays.stream(Column.values()).map(Column::title).collect(Collectors.joining(" | "));
         String rule = " --- |".repeat(Column.values().length + 2);
-        return INTRODUCTION
-                + "| | " + titles + " | |\n"
-                + "|" + rule + "\n"
-                + rows.entrySet().stream()
-                        .map(row -> "| %s | %s | %s |\n"
-                                .formatted(row.getKey(), cells(row, lines), NOTES.getOrDefault(row.getKey(), "")))
-                        .collect(Collectors.joining());
+        Map<String, String> names = new LinkedHashMap<>();
+        for (var row : rows.entrySet()) {
+            String results = cells(row, lines) + " | " + NOTES.getOrDefault(row.getKey(), "");
+            names.merge(results, row.getKey(), (first, next) -> first + NEXT_NAME + next);
+        }
+        StringBuilder page = new StringBuilder(INTRODUCTION + "| | " + titles + " | |\n|" + rule + "\n");
+        names.forEach((results, features) -> page.append("| %s | %s |\n".formatted(features, results)));
+        return page.toString();
     }
 
     private static String cells(Map.Entry<String, Map<Column, String>> row, Map<String, List<String>> lines) {

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.protocol;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,10 +19,10 @@ final class Page {
     private static final String INTRODUCTION = """
             # Client protocol
 
-            Quorate supports every operation, watch and error of Apache ZooKeeper 3.10.0. These tables show how both
-            servers react; where they differ, the last column says why. A test, `ProtocolTableTest`, writes this page from what it sees.
+            Quorate supports every operation, watch and error of Apache ZooKeeper 3.10.0. The lists show where both
+            servers react alike, and the tables where they differ. `ProtocolTableTest` writes this page.
 
-            Both servers are standalone unless a row says otherwise, with `extendedTypesEnabled`, `enforceQuota` and
+            Both servers are standalone unless noted, with `extendedTypesEnabled`, `enforceQuota` and
             `extensionOperations`. `yes`: the reply has no error; `closed`: the server closes the connection; `–`: not tested here.
             """;
 
@@ -29,7 +30,7 @@ final class Page {
             OPERATIONS, "With valid arguments, from a client with permission.",
             CREATE_MODES, "When the znode is deleted, and whether its name gets a number.",
             WATCHES,
-                    "What one watcher hears while a child `/c` of the watched znode is created, changed and deleted, the"
+                    "The events of one watch while a child `/c` of the watched znode is created, changed and deleted, the"
                             + " znode itself is changed twice and deleted, and comes back.",
             REMOVALS, "Which of the watches above a type removes, and the events that follow.",
             STATES, "Whether ZooKeeper's client reports them.",
@@ -38,8 +39,7 @@ final class Page {
             ERRORS, "The reply to a request that provokes the error.");
 
     private static final String ONLY_CLIENTS = "raised by clients";
-    private static final String EXTENSION =
-            "ClickHouse Keeper's; off unless `extensionOperations=true` ([why](decisions/extension-operations.md))";
+    private static final String EXTENSION = "[ClickHouse Keeper's](decisions/extension-operations.md); off by default";
     private static final String NO_SASL = "if configured: [security](security.md)";
 
     private static final Map<String, Map<String, String>> NOTES = Map.of(
@@ -105,14 +105,35 @@ final class Page {
 
     static String of(Map<String, List<Row>> tables) {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        tables.forEach((title, rows) -> page.append("\n## ")
-                .append(title)
-                .append("\n\n")
-                .append(WORDS.get(title))
-                .append("\n\n| | number | Apache 3.10.0 | Quorate | |\n| --- | --- | --- | --- | --- |\n")
-                .append(rows.stream()
-                        .map(row -> row.line(notes(title).getOrDefault(row.name(), "")) + "\n")
-                        .collect(Collectors.joining())));
+        tables.forEach((title, rows) -> page.append("\n## " + title + "\n\n" + WORDS.get(title) + "\n\n")
+                .append(agreements(rows, notes(title)))
+                .append(differences(rows, notes(title))));
         return page.toString();
+    }
+
+    /// A list in which features with the same result and note share an item.
+    private static String agreements(List<Row> rows, Map<String, String> notes) {
+        Map<String, String> namesByResult = new LinkedHashMap<>();
+        for (Row row : rows) {
+            if (row.apache().equals(row.quorate())) {
+                String number = row.number().isEmpty() ? "" : " (" + row.number() + ")";
+                String result = row.quorate().replace(row.name() + number, "this error");
+                String note = notes.containsKey(row.name()) ? " (" + notes.get(row.name()) + ")" : "";
+                namesByResult.merge(result + note, "`" + row.name() + "`" + number, (a, b) -> a + ", " + b);
+            }
+        }
+        return namesByResult.entrySet().stream()
+                .map(item -> "- " + item.getValue() + ": " + item.getKey() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String differences(List<Row> rows, Map<String, String> notes) {
+        String lines = rows.stream()
+                .filter(row -> !row.apache().equals(row.quorate()))
+                .map(row -> row.line(notes.getOrDefault(row.name(), "")) + "\n")
+                .collect(Collectors.joining());
+        return lines.isEmpty()
+                ? ""
+                : "\n| | number | ZooKeeper | Quorate | |\n| --- | --- | --- | --- | --- |\n" + lines;
     }
 }

@@ -22,7 +22,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /// Clients that write continuously while servers stop and start, and that record which writes were acknowledged.
-public final class Workload implements Application {
+public final class Workload implements AutoCloseable {
     private static final String ROOT = "/workload";
 
     /// The maximum, so that sessions survive every outage.
@@ -71,41 +71,16 @@ public final class Workload implements Application {
         writers.forEach(writer -> writer.worker.awaitProgress(PROGRESS));
     }
 
-    @Override
-    public String name() {
-        return "Java client: writes";
-    }
-
-    @Override
+    /// Stops the writes and keeps the sessions.
     public void pause() throws InterruptedException {
         for (Writer writer : writers) {
             writer.worker.pause();
         }
     }
 
-    @Override
-    public void throwIfFailed() {
-        writers.forEach(writer -> writer.worker.throwIfFailed());
-    }
-
     /// Asserts that the tree has every acknowledged write, and nothing that no client wrote.
-    @Override
     public void verify(TreeImage image) {
         writers.forEach(writer -> writer.verify(image));
-    }
-
-    @Override
-    public int done() {
-        return writers.stream().mapToInt(writer -> writer.worker.done()).sum();
-    }
-
-    /// The longest time without progress of any client since the previous call.
-    @Override
-    public Duration takeLongestStall() {
-        return writers.stream()
-                .map(writer -> writer.stalls.takeLongest())
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
     }
 
     public void endSessions() {
@@ -132,7 +107,6 @@ public final class Workload implements Application {
         private final String path;
         private final StockClient client;
         private final Worker worker;
-        private final Stalls stalls = new Stalls();
 
         /// Names of sequential znodes, with the number that was written into each.
         private final SortedMap<String, Integer> created = new TreeMap<>();
@@ -148,7 +122,7 @@ public final class Workload implements Application {
         Writer(String connectString, String path, Pace pace) {
             this.path = path;
             client = StockClient.connect(connectString, pace.sessionMillis);
-            worker = new Worker(path, stalls, pace.pause, this::write);
+            worker = new Worker(path, new Stalls(), pace.pause, this::write);
         }
 
         private void write() throws Exception {

@@ -36,13 +36,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | when | see |
 /// | --- | --- |
+/// | at once, if holding is off or unsafe | {@link #mayStart} |
 /// | at once, if it was restoring its watches | the constructor |
 /// | after `maxClientHoldMillis`, or earlier so that it can still reach another server | {@link #heldUntilNanos} |
 /// | during the election, if this server cannot return soon | {@link #cannotSucceed} |
-/// | under the next leader, if it cannot be told what it has missed | {@link #catchUp} |
-/// | under the next leader, if its session has ended or may have moved | {@link #closeClientsThatCannotContinue} |
+/// | under the next leader, if it has seen more, or cannot be told what it has missed | {@link #catchUp} |
+/// | under the same leader, if its earlier writes may still arrive there | {@link #canRejoin} |
+/// | if its session has ended, may have moved, or needs missing extensions | {@link #closeClientsThatCannotContinue} |
+/// | after 500 ms, if it is still connecting | {@link #takesHandshakes} |
 /// | when read-only mode starts, or this server leads with `leaderServes=no` | {@link #abandon} |
-/// | like any client, before its unconfirmed session can expire | {@link Confirmations} |
+/// | like any client, if its session stays unconfirmed for too long | {@link Confirmations} |
 ///
 /// The transport limits the number and the size of the held requests, as they count as requests in flight.
 final class Hold {
@@ -126,7 +129,7 @@ final class Hold {
 
     /// Whether a server without a leader will not be back soon, or its clients have seen a wrong state.
     static boolean cannotSucceed(ServerContext context) {
-        return context.disk().isStalled() || context.needsSnapshot() || !context.mayVote();
+        return context.disk().isStalled() || context.needsSnapshot() || !context.hasFullVote();
     }
 
     /// A third of the session timeout must be left to reach another server.

@@ -20,16 +20,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | when | decided by |
 /// | --- | --- |
-/// | the link closes, or is idle for `initLimit`, or for `syncLimit` after UPTODATE | {@link LeaderLink} |
-/// | the elected server does not answer in time, or has a leader itself | {@link LeaderLink} |
-/// | the leader is silent for `leaderTimeoutMillis` or more, and a quorum agrees | `LeaderSuspicion` |
+/// | the link closes; before LEADERINFO, after some redials | {@link FollowerPhase#onLinkLost} |
+/// | the link is idle for `initLimit`, or for `syncLimit` after UPTODATE | {@link LeaderLink#onTick} |
+/// | the elected server does not answer in time, has ended, or has a leader itself | {@link LeaderLink} |
+/// | the leader is silent for `leaderTimeoutMillis` or more, and for a voter, a quorum agrees | `LeaderSuspicion` |
 /// | the leader's epoch is outdated, or its zxids are unreadable | {@link Connecting} |
-/// | the log cannot or must not be truncated | `Truncating` |
+/// | the log cannot or must not be truncated, or too many txns arrive meanwhile | `Truncating` |
 /// | a packet does not fit the phase, the log or the tree | `FollowerPhase`, `ReceivedProposals`, `DigestCheck` |
 /// | an observer's heap cannot hold the tree | `LoggingPhase`, `ReceivingHistory` |
 /// | its disk has stalled, or a deferred snapshot is due | {@link Replicating#onTick} |
-/// | the leader hands over, or a reconfiguration changes leader or role | {@link #advance}, {@link LearnerRole} |
-/// | its right to vote changes | `Standing`, called by {@link Replica} |
+/// | the leader hands over | {@link #advance} |
+/// | a reconfiguration changes its role, its leader or the leader's address | {@link LearnerRole} |
+/// | another server's report changes its right to vote | `Standing`, called by {@link Replica} |
 public final class Following implements Role {
     private final ServerContext context;
     private final RequestPipeline pipeline;

@@ -130,7 +130,7 @@ public final class Looking implements Role {
     }
 
     private boolean mayLeadAlone() {
-        return context.mayVote()
+        return context.hasFullVote()
                 && !context.needsSnapshot()
                 && context.oracle().permitsLeadingAlone(election.lastContactNanos());
     }
@@ -191,7 +191,7 @@ public final class Looking implements Role {
 
     /// ZooKeeper's leader writes a snapshot before it answers, and a rejoining server waits for its admission.
     private boolean answersSoon() {
-        return context.mayVote()
+        return context.hasFullVote()
                 && !context.membership().isObserver()
                 && context.peerTxnLimits().hasReported(election.vote().leader());
     }
@@ -215,7 +215,7 @@ public final class Looking implements Role {
 
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean tryEnterReadOnly() {
-        if (!readOnlyDelay.isDue(clock.nowNanos()) || !context.mayVote() || context.needsSnapshot()) {
+        if (!readOnlyDelay.isDue(clock.nowNanos()) || !context.hasFullVote() || context.needsSnapshot()) {
             return false;
         }
         readOnlyDelay.stop();

@@ -152,12 +152,12 @@ public final class ServerContext {
     }
 
     /// Whether this server has everything that it has acknowledged, so that it may vote and lead.
-    public boolean mayVote() {
+    public boolean hasFullVote() {
         return standing.right() == Standing.Right.FULL;
     }
 
     public void markSynchronized() {
-        if (!mayVote()) {
+        if (!hasFullVote()) {
             skipLiveSessionIds();
         }
         standing.onSynchronized();

@@ -30,7 +30,11 @@ import org.jspecify.annotations.Nullable;
 /// | lost | it has begun a second history beside an older one | {@link Lineage#mustYieldTo} |
 /// | limited | it has lost it, but has acknowledged nothing since the latest recovery | {@link Right#SUPPORT} |
 /// | regained | it has a leader's history and epoch on disk | {@link #onSynchronized} |
-/// | regained | all voters are looking, and too many have older copies | {@link #voteIfNoBetterHistoryCanCome} |
+/// | regained | it has an older copy, all voters are looking, and too few may vote | {@link
+/// #voteIfNoBetterHistoryCanCome} |
+///
+/// An empty or older directory keeps the right if the operator has declared it new, or if another voter is in every
+/// quorum.
 ///
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.

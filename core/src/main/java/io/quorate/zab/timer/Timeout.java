@@ -5,9 +5,11 @@ package io.quorate.zab.timer;
 /// - A *heartbeat* is a quarter of `leaderTimeoutMillis`.
 /// - The *handover time* is twice `leaderTimeoutMillis`, and at least 1.6 s.
 /// - The *patience* is the handover time, four times that after a start, and doubled by each {@link #EPOCH_ATTEMPT}.
+///   It has no limit from `initLimit` on, or with `leaderTimeoutMillis=0`. After a handover it is the handover time.
 ///
 /// Deadlines for each session, client or learner are kept with those: see `SessionTracker`, `Confirmations`, `Hold`,
-/// `LearnerSupervision` and `Admissions`. `Silence` and `DiskWatchdog` count time without the pauses of this process.
+/// `LearnerSupervision`, `Admissions` and `UnfinishedSnapshots`. Elapsed times that only enter a decision are no
+/// timers: see `Silence`, `DiskWatchdog`, `DiskLag`, `Electors`, `Oracle` and `TreeMemory`.
 public enum Timeout {
     // ---- without a leader
 
@@ -15,7 +17,7 @@ public enum Timeout {
     ELECTION_DELAY,
     /// 200 ms by default, doubling. The vote is sent again.
     VOTE_RESEND,
-    /// 200 ms. A majority stops waiting for a better vote.
+    /// 200 ms. A majority stops waiting for a better vote, or a {@link #CANDIDACY} starts.
     VOTE_FINALIZE,
     /// As the first {@link #VOTE_RESEND}. A server without a candidate may join a lower round again.
     LOWER_ROUND,
@@ -27,7 +29,7 @@ public enum Timeout {
     READ_ONLY,
     /// `initLimit`. A damaged server ends, as the voters with data are no quorum.
     REJOIN,
-    /// 500 ms. Held connect requests are rejected.
+    /// 500 ms, and at most `maxClientHoldMillis`. Held connect requests are rejected.
     HELD_HANDSHAKES,
     /// The patience. No epoch was established, so the next patience is twice as long.
     EPOCH_ATTEMPT,
@@ -36,9 +38,11 @@ public enum Timeout {
 
     /// 5 ms, doubling up to 100 ms. The leader is dialed again.
     REDIAL,
-    /// The patience, for a voter whose leader runs Quorate. Without LEADERINFO, the learner leaves.
+    /// The patience, after a handover or for a voter whose leader runs Quorate.
+    /// Without LEADERINFO, the learner leaves.
     LEADER_CONTACT,
-    /// `initLimit` after the last bytes, and `syncLimit` after UPTODATE. The learner leaves.
+    /// `initLimit` after the last bytes, and `syncLimit` after UPTODATE; while dialing, `connectToLearnerMasterLimit`
+    /// if it is set. The learner leaves.
     LEADER_INACTIVITY,
     /// At most a heartbeat. The learner checks whether the leader is silent.
     SILENCE_CHECK,
@@ -57,9 +61,11 @@ public enum Timeout {
     EPOCH_STEP,
     /// The handover time. A leader whose quorum has left before the epoch was established steps down.
     QUORUM_RETURN,
-    /// Half a tick. The leader pings its learners; in an established epoch, it drops those that have timed out.
+    /// Half a tick. The leader pings its learners; in an established epoch, it drops those that have timed out,
+    /// and steps down without a quorum.
     LEARNER_PING,
-    /// A heartbeat, and at most half a tick. The leader sends heartbeats, and steps down if its quorum is silent.
+    /// Half a tick, or a heartbeat if that is on and shorter. The leader sends heartbeats, and
+    /// steps down if its quorum is silent.
     HEARTBEAT,
     /// `leaderTimeoutMillis` after a voter has reported that it has left. Until then, a leader without a quorum steps
     /// down at once.

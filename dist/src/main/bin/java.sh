@@ -310,7 +310,7 @@ rehearse() {
     io.quorate.runtime.QuorateMain rehearse "$directory/servers" -- "${shell[@]}" >"$directory/log" 2>&1 &&
     mv "$directory/quorate.aot" "$directory/shell.aot" "$1"
   result=$?
-  [ "$result" = 0 ] || tail -n 5 "$directory/log" >&2
+  [ "$result" = 0 ] || tail -n 40 "$directory/log" >&2
   rm -rf "$directory"
   return "$result"
 }

@@ -40,7 +40,7 @@ public final class RehearseCommand implements Callable<Integer> {
     /// All ports of the ensemble stay below those that systems use for outgoing connections.
     private static final int FIRST_PORT = 12_000;
 
-    private static final int LAST_PORT = 30_000;
+    private static final int LAST_PORT = 26_000;
     private static final int ATTEMPTS = 20;
 
     @Parameters(index = "0", paramLabel = "DIR", description = "An empty directory for the data of the servers.")
@@ -80,6 +80,8 @@ public final class RehearseCommand implements Callable<Integer> {
     private static Server start(LocalServer server) throws InvalidConfigException {
         var properties = new Properties();
         properties.setProperty("zookeeper.snapCount", Integer.toString(MANY / 2));
+        // A stall of a busy machine must not end the epoch, and the sessions with it.
+        properties.setProperty("zookeeper.leaderTimeoutMillis", "5000");
         var config = ConfigReader.read(List.of(server.config().toString()), properties);
         return Server.start(config, code -> Runtime.getRuntime().halt(code));
     }

@@ -7,11 +7,13 @@ import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// subtree, so each reply and each watch event is known in advance, and so is their order.
 final class Counter implements Load {
     static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
+
+    /// The long check has more requests in flight at each change, and takes more CPU time for it.
+    private static final Duration PAUSE = Worker.PAUSE.multipliedBy(Boolean.getBoolean("tests.long") ? 1 : 4);
 
     private final StockClient client;
     private final StockClient witness;
@@ -50,7 +55,7 @@ final class Counter implements Load {
         String _ = client.zk().create(path, value(), acl, CreateMode.PERSISTENT);
         witness.zk().sync(path);
         witness.zk().addWatch(path, witnessed, AddWatchMode.PERSISTENT_RECURSIVE);
-        worker = new Worker(path, new Stalls(), this::runRound);
+        worker = new Worker(path, new Stalls(), PAUSE, this::runRound);
     }
 
     private byte[] value() {
@@ -79,32 +84,28 @@ final class Counter implements Load {
         zk.delete(child(number), 0, (code, _, _) -> received.add("delete " + Code.get(code)), null);
         read(null);
         for (String expected : List.of(
-                "read OK: value %d, version %d, 0 children".formatted(number, number),
+                describe(number, number, 0),
                 "create OK " + child(number),
                 "NodeDataChanged SyncConnected",
                 "set OK",
                 "sync OK",
                 "delete BADVERSION",
                 "delete OK",
-                "read OK: value %d, version %d, 0 children".formatted(round, round))) {
+                describe(round, round, 0))) {
             assertThat(received.take()).as("round %d of %s", number, path).isEqualTo(expected);
         }
     }
 
     private void read(@Nullable Watcher watcher) {
-        client.zk()
-                .getData(
-                        path,
-                        watcher,
-                        (code, _, _, data, stat) -> received.add(
-                                code != Code.OK.intValue()
-                                        ? "read " + Code.get(code)
-                                        : "read OK: value %d, version %d, %d children"
-                                                .formatted(
-                                                        ByteBuffer.wrap(data).getInt(),
-                                                        stat.getVersion(),
-                                                        stat.getNumChildren())),
-                        null);
+        AsyncCallback.DataCallback onRead = (code, _, _, data, stat) -> received.add(
+                code != Code.OK.intValue()
+                        ? "read " + Code.get(code)
+                        : describe(ByteBuffer.wrap(data).getInt(), stat.getVersion(), stat.getNumChildren()));
+        client.zk().getData(path, watcher, onRead, null);
+    }
+
+    private static String describe(int value, int version, int children) {
+        return "read OK: value %d, version %d, %d children".formatted(value, version, children);
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -27,10 +26,7 @@ final class ReleasedCommandTest {
         Release newest = Release.all().getLast();
         Path directory = newest.unpack("alone.tar.gz", testbed.directory().resolve("alone"));
         Path _ = newest.unpack("backup.tar.gz", directory.resolve("backup"));
-        ReleasedServer server =
-                testbed.closing(ReleasedServer.start(List.of(directory)).getFirst());
-        assertThat(server.awaitMode()).isEqualTo("standalone");
-        return server;
+        return ReleasedServer.standalone(testbed, directory);
     }
 
     private static CommandListing commands(ReleasedServer server) {

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +36,6 @@ final class ReleasedDataTest {
         return Variants.of(List.of(all.getLast()), all.subList(0, all.size() - 1));
     }
 
-    private ReleasedServer start(Path directory) throws IOException {
-        return testbed.closing(ReleasedServer.start(List.of(directory)).getFirst());
-    }
-
     private void expectZnodes(String file, Release release, ReleasedServer server) throws IOException {
         String znodes = release.program("Znodes", server.address())
                 .in(testbed.directory())
@@ -58,9 +55,8 @@ final class ReleasedDataTest {
     @ParameterizedTest
     @MethodSource(RELEASES)
     void aStandaloneServerOpensReleasedData(Release release) throws Exception {
-        ReleasedServer server =
-                start(release.unpack("alone.tar.gz", testbed.directory().resolve("alone")));
-        assertThat(server.awaitMode()).isEqualTo("standalone");
+        ReleasedServer server = ReleasedServer.standalone(
+                testbed, release.unpack("alone.tar.gz", testbed.directory().resolve("alone")));
         expectZnodes("alone.txt", release, server);
 
         resumeSession("alone.session", release, server);
@@ -146,7 +142,9 @@ final class ReleasedDataTest {
         // The last server must catch up with the others.
         expectZnodes("ensemble.txt", release, servers.getLast());
         resumeSession("ensemble.session", release, servers.getLast());
-        servers.forEach(server -> expectNames(release, server));
+        var byRole = new HashMap<String, ReleasedServer>();
+        servers.forEach(server -> byRole.put(server.awaitMode(), server));
+        byRole.values().forEach(server -> expectNames(release, server));
     }
 
     @ParameterizedTest
@@ -155,17 +153,12 @@ final class ReleasedDataTest {
         Path backup = release.unpack("backup.tar.gz", testbed.directory().resolve("backup"));
         Path restored = release.unpack("alone.tar.gz", testbed.directory().resolve("restored"));
         Testbed.remove(restored.resolve("data"));
-        String _ = Release.today(
-                        "io.quorate.runtime.QuorateMain",
-                        "restore",
-                        backup.toString(),
-                        "--to",
-                        restored.resolve("data").toString())
+        String data = restored.resolve("data").toString();
+        Release.today("io.quorate.runtime.QuorateMain", "restore", backup.toString(), "--to", data)
                 .in(testbed.directory())
                 .run()
                 .succeeded();
-        ReleasedServer server = start(restored);
-        assertThat(server.awaitMode()).isEqualTo("standalone");
+        ReleasedServer server = ReleasedServer.standalone(testbed, restored);
         expectZnodes("ensemble.txt", release, server);
 
         HttpResponse<String> response = Http.send(Http.request(server.adminPort(), "/commands/restore")

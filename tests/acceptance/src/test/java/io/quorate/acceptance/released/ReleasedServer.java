@@ -1,6 +1,9 @@
 package io.quorate.acceptance.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.acceptance.harness.Http;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import io.quorate.harness.Srvr;
@@ -26,6 +29,13 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
 
     private static final Pattern ADMIN_PORT = Pattern.compile("(?m)^admin\\.serverPort=3180([0-9])$");
     private static final Pattern DYNAMIC_FILE = Pattern.compile("(?m)^(dynamicConfigFile=).*/");
+
+    /// Blocks until it serves.
+    static ReleasedServer standalone(Testbed testbed, Path directory) throws IOException {
+        ReleasedServer server = testbed.closing(start(directory, new HashMap<>()));
+        assertThat(server.awaitMode()).isEqualTo("standalone");
+        return server;
+    }
 
     /// Starts a server in each directory, with free ports.
     static List<ReleasedServer> start(List<Path> directories) throws IOException {

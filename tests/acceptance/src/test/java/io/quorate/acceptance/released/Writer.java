@@ -2,6 +2,8 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.Stalls;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
@@ -9,8 +11,6 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -20,14 +20,10 @@ final class Writer implements AutoCloseable {
     /// Nearly the most that a default configuration accepts.
     private static final int LARGE_BYTES = 1_000_000;
 
-    /// Keeps the list of children far below the limit of a reply, even if a restart takes minutes.
-    private static final long PAUSE_NANOS = 10_000_000;
-
     private final StockClient client;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Random random = new Random(1);
     private final byte[] large = new byte[LARGE_BYTES];
-    private volatile boolean writing;
 
     Writer(Ensemble ensemble) throws KeeperException, InterruptedException {
         client = StockClient.connect(ensemble);
@@ -38,28 +34,18 @@ final class Writer implements AutoCloseable {
 
     /// Creates one znode after the other while `action` runs. Only a lost connection may fail a write.
     void during(Runnable action) throws Exception {
-        writing = true;
-        var writes = new FutureTask<>(this::write, null);
-        Thread.ofPlatform().name("writer").start(writes);
-        try {
+        try (var worker = new Worker("writer", new Stalls(), this::write)) {
             action.run();
-        } finally {
-            writing = false;
-            writes.get();
+            worker.pause();
         }
     }
 
-    private void write() {
-        while (writing) {
-            LockSupport.parkNanos(PAUSE_NANOS);
-            try {
-                String path = client.create("/writes/", CreateMode.PERSISTENT_SEQUENTIAL);
-                acknowledged.add(path.substring(path.lastIndexOf('/') + 1));
-            } catch (KeeperException.ConnectionLossException _) {
-                client.awaitConnected();
-            } catch (KeeperException | InterruptedException e) {
-                throw new AssertionError("a write has failed", e);
-            }
+    private void write() throws KeeperException, InterruptedException {
+        try {
+            String path = client.create("/writes/", CreateMode.PERSISTENT_SEQUENTIAL);
+            acknowledged.add(path.substring(path.lastIndexOf('/') + 1));
+        } catch (KeeperException.ConnectionLossException _) {
+            client.awaitConnected();
         }
     }
 

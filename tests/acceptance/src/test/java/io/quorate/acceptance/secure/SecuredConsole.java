@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Programs;
+import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -19,16 +20,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.function.Executable;
 
 /// Visits the console of a secured ensemble that has the znode `/app`.
-final class SecuredConsole {
+record SecuredConsole(SecuredEnsemble ensemble) {
     private static final String ZNODE = "znode?path=/app";
-
-    private final SecuredEnsemble ensemble;
-    private final Protection protection;
-
-    SecuredConsole(SecuredEnsemble ensemble) {
-        this.ensemble = ensemble;
-        this.protection = ensemble.protection();
-    }
 
     List<Executable> requests() {
         return List.of(this::otherServerIsSeen, this::znodesAreServed, this::strangersAreToldWhatToDo);
@@ -36,7 +29,7 @@ final class SecuredConsole {
 
     /// The user that must sign in to see znodes; empty if no sign-in is needed.
     private String visitor() {
-        return switch (protection) {
+        return switch (ensemble.protection()) {
             case PLAIN, TLS_ONLY, MUTUAL_TLS_AND_TOKEN -> "";
             case MUTUAL_TLS, EVERYTHING -> SUPER_USER;
             case SASL_REQUIRED -> SASL_USER;
@@ -73,7 +66,7 @@ final class SecuredConsole {
             return;
         }
         assertRejected(get(ZNODE, ""), "Sign in");
-        switch (protection) {
+        switch (ensemble.protection()) {
             case SASL_REQUIRED -> assertRejected(get(ZNODE, "alice:guess"), "no SASL user with this password");
             case MUTUAL_TLS, EVERYTHING -> assertRejected(get(ZNODE, "super:guess"), "Sign in as the super user");
             default -> assertThat(get("visitor", visitor()).statusCode()).isEqualTo(200);
@@ -87,21 +80,14 @@ final class SecuredConsole {
 
     /// Opens each page in a browser. To look at the pictures, keep them: -Dconsole.pictures=DIR.
     void pages() throws Exception {
-        Path pictures = Path.of(System.getProperty(
-                        "console.pictures", ensemble.file("pictures").toString()))
-                .resolve(protection.name().toLowerCase(Locale.ROOT));
-        assertThat(Programs.scriptInNode(
-                                "browser",
-                                "secured.js",
-                                Integer.toString(ensemble.first().adminPort()),
-                                protection.hasToken() ? TOKEN : "",
-                                visitor(),
-                                Files.createDirectories(pictures)
-                                        .toAbsolutePath()
-                                        .toString())
-                        .run()
-                        .succeeded())
-                .isEmpty();
+        String all =
+                System.getProperty("console.pictures", ensemble.file("pictures").toString());
+        Path pictures = Path.of(all, ensemble.protection().name().toLowerCase(Locale.ROOT));
+        String directory = Files.createDirectories(pictures).toAbsolutePath().toString();
+        String port = Integer.toString(ensemble.first().adminPort());
+        String token = ensemble.protection().hasToken() ? TOKEN : "";
+        Command browser = Programs.scriptInNode("browser", "secured.js", port, token, visitor(), directory);
+        assertThat(browser.run().succeeded()).isEmpty();
     }
 
     private HttpResponse<String> get(String route, String credentials) throws Exception {

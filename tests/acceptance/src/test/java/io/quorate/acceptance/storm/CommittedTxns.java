@@ -62,10 +62,6 @@ final class CommittedTxns {
                 .isTrue();
     }
 
-    int size() {
-        return txns.size();
-    }
-
     /// Replays the txns, which must have no gaps, on the reference implementation, and checks the clients' replies
     /// against it.
     HistoryChecker verify(List<ClientEvent> entries, Reference reference) {

@@ -25,7 +25,6 @@ final class StormClients implements AutoCloseable {
     private static final int PROGRESS = 20;
 
     private final ClientHistory notes = new ClientHistory();
-    private final Counters tally = new Counters();
     private final RealTime time = new RealTime();
     private final SocketPorts ports;
     private final Clients clients;
@@ -43,7 +42,7 @@ final class StormClients implements AutoCloseable {
         clients = new Clients(
                 count,
                 new ClientEnvironment(
-                        ports, time.timeline(), List.copyOf(proxyPorts.keySet()), 500, true, notes, tally),
+                        ports, time.timeline(), List.copyOf(proxyPorts.keySet()), 500, true, notes, new Counters()),
                 chance);
         choices = chance.stream("what clients do");
         for (int i = 1; i <= 2; i++) {
@@ -72,8 +71,8 @@ final class StormClients implements AutoCloseable {
         });
     }
 
-    /// Stops new requests and waits for all replies.
-    void pause() throws Exception {
+    /// Waits for all replies, and compares the Curator clients' counts with the counter at `member`.
+    void finish(Member member) throws Exception {
         stopped = true;
         for (CuratorUser user : curatorUsers) {
             user.pause();
@@ -83,10 +82,6 @@ final class StormClients implements AutoCloseable {
             return time.ask(clients::areIdle);
         });
         time.stop();
-    }
-
-    /// Compares the Curator clients' counts with the stored counter.
-    void verify(Member member) throws Exception {
         CuratorUser.verify(curatorUsers, member);
     }
 
@@ -97,10 +92,6 @@ final class StormClients implements AutoCloseable {
 
     ClientHistory notes() {
         return notes;
-    }
-
-    Counters tally() {
-        return tally;
     }
 
     @Override

@@ -93,8 +93,7 @@ final class StormTest {
             clients.awaitProgress();
             txns.collect(ensemble.running());
         }
-        clients.pause();
-        clients.verify(ensemble.leader());
+        clients.finish(ensemble.leader());
         clients.close();
         ensemble.stop();
         txns.collectAll(ensemble.members());
@@ -104,14 +103,7 @@ final class StormTest {
         for (Member member : ensemble.members()) {
             assertMatchesReference(member, reference);
         }
-        System.out.printf(
-                "%d servers, %d troubles: %d txns, %d answers and %d events judged; clients: %s%n",
-                servers,
-                faults.size(),
-                txns.size(),
-                histories.replies(),
-                histories.notifications(),
-                clients.tally().counts());
+        assertThat(histories.replies()).as("replies that were checked").isPositive();
     }
 
     /// Reads the server's files with ZooKeeper's classes and compares them with the independent reference

@@ -1,6 +1,5 @@
 package io.quorate.runtime;
 
-import io.quorate.admin.RecentEvents;
 import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -60,23 +59,12 @@ import org.slf4j.LoggerFactory;
 
 /// Builds a server in this order: storage, the replica with the recovered state, the ports, the threads. Each
 /// started part is added to `shutdown`, so it is stopped even if a later step fails.
-final class ServerAssembly {
+record ServerAssembly(
+        ServerConfig config, ServerTiming timing, FatalErrorHandler fatalErrors, ShutdownSequence shutdown) {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     /// How long shutdown waits for a running snapshot. An unfinished snapshot is harmless.
     private static final Duration SNAPSHOT_STOP_TIMEOUT = Duration.ofSeconds(5);
-
-    private final ServerConfig config;
-    private final ServerTiming timing;
-    private final FatalErrorHandler fatalErrors;
-    private final ShutdownSequence shutdown;
-
-    ServerAssembly(ServerConfig config, ServerTiming timing, FatalErrorHandler fatalErrors, ShutdownSequence shutdown) {
-        this.config = config;
-        this.timing = timing;
-        this.fatalErrors = fatalErrors;
-        this.shutdown = shutdown;
-    }
 
     LiveServerStats assemble() {
         AuditLog audit = auditLog();
@@ -89,9 +77,7 @@ final class ServerAssembly {
         DiskCare diskCare = new DiskCare(config, directory);
         diskCare.makeRoomToStart(recovered.tree());
         Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
-        RecentEvents recentEvents = new RecentEvents();
-        LiveServerStats stats =
-                new LiveServerStats(config, Version.current().line(), measurements, recentEvents, replica);
+        LiveServerStats stats = new LiveServerStats(config, Version.current().line(), measurements, replica);
         diskCare.publishStart(stats.diskCondition());
         EventInbox inbox = new EventInbox();
         SocketLoops loops = SocketLoops.forThisMachine();
@@ -112,21 +98,19 @@ final class ServerAssembly {
         ProgressThread progress = new ProgressThread(directory, fatalErrors);
         progress.start();
         shutdown.add(progress::stop);
-        ConditionMonitor.start(stats, recentEvents, directory.lostWrites()::keptFiles, shutdown);
+        ConditionMonitor.start(stats, directory.lostWrites()::keptFiles, shutdown);
         // The admin server starts first: scripts wait for the client port and then send HTTP requests.
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
-        AdminPorts.open(config, stats, recentEvents, new SnapshotEndpoints(config, stats, snapshots, restorer), web);
+        AdminPorts.open(config, stats, new SnapshotEndpoints(config, stats, snapshots, restorer), web);
         ClientPorts clientPorts = new ClientPorts(config, stats, shutdown);
         ClientListener clients = clientPorts.open(loops, inbox);
-        Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, stats, audit);
+        Peers peers = openPeerPorts(loops, inbox, directory, stats, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
         ReplicaLogger replicaLogger = new ReplicaLogger(
-                measurements,
+                stats,
                 audit,
-                recentEvents,
                 restorer::onRestored,
-                stats.leaderChanges()::onRefused,
                 progress::save,
                 servers -> startup.cannotRejoin(directory, servers));
         EffectExecutor effects = new EffectExecutor(
@@ -150,15 +134,12 @@ final class ServerAssembly {
             audit.serverStarted();
         }
         startLoop(loop, clients, peers);
-        diskCare.start(
-                new DiskCare.Running(
-                        stats.diskCondition(), viaLoop(loop, storage), snapshots, stats::status, stats::tree),
-                fatalErrors);
+        diskCare.start(stats, viaLoop(loop, storage), snapshots, fatalErrors);
         shutdown.add(diskCare::stop);
         GracefulStop graceful = new GracefulStop(
                 config.membership().self(),
                 stats::status,
-                recentEvents::connectedPeers,
+                stats.recentEvents()::connectedPeers,
                 stats.leaderChanges(),
                 clients,
                 timing.handOverTimeout(),
@@ -182,7 +163,7 @@ final class ServerAssembly {
         shutdown.add(clients::stopListening);
         shutdown.add(stats::markStopping);
         // Shutdown begins here, and runs upwards.
-        MemberLifecycle.start(config, stats, recentEvents::connectedPeers, fatalErrors, shutdown);
+        MemberLifecycle.start(config, stats, fatalErrors, shutdown);
         return stats;
     }
 
@@ -255,7 +236,6 @@ final class ServerAssembly {
             SocketLoops loops,
             EventInbox inbox,
             DataDirectory directory,
-            RecentEvents recentEvents,
             LiveServerStats stats,
             @Nullable AuditLog audit) {
         if (config.membership().standalone()) {
@@ -268,7 +248,7 @@ final class ServerAssembly {
                 inbox,
                 inbox::postWithoutBlocking,
                 scanner,
-                recentEvents,
+                stats.recentEvents(),
                 stats::appliedTree,
                 new LoginLog(audit));
         shutdown.add(peers::stop);
@@ -284,7 +264,7 @@ final class ServerAssembly {
         if (config.membership().service().audit() == Audit.NOTHING) {
             return null;
         }
-        AuditLog log = new AuditLog(work -> fatalErrors.thread("audit", FailureKind.UNEXPECTED, work));
+        AuditLog log = new AuditLog(work -> fatalErrors.thread("audit", work));
         shutdown.add(log::close);
         return log;
     }

@@ -1,5 +1,6 @@
 package io.quorate.admin.jmx;
 
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// An MBean that is built from suppliers. All attributes are read-only: settings change only in the
 /// configuration file.
 final class Bean implements DynamicMBean {
-    private static final Map<Class<?>, Class<?>> PRIMITIVES = Map.of(
-            Integer.class, int.class,
-            Long.class, long.class,
-            Double.class, double.class,
-            Boolean.class, boolean.class);
-
     private final String description;
     private final Map<String, AttributeSource> attributes = new LinkedHashMap<>();
     private final Map<String, Supplier<Object>> operations = new LinkedHashMap<>();
@@ -109,7 +104,7 @@ final class Bean implements DynamicMBean {
         List<MBeanAttributeInfo> shown = new ArrayList<>();
         attributes.forEach((name, attribute) -> {
             Class<?> type = attribute.resolvedType();
-            String typeName = PRIMITIVES.getOrDefault(type, type).getName();
+            String typeName = MethodType.methodType(type).unwrap().returnType().getName();
             shown.add(new MBeanAttributeInfo(name, typeName, name, true, false, type == Boolean.class));
         });
         List<MBeanOperationInfo> operationInfos = operations.keySet().stream()

@@ -4,6 +4,11 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.admin.Mode;
 import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.admin.conditions.DiskSpace;
+import io.quorate.admin.conditions.Severity;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
@@ -11,13 +16,17 @@ import io.quorate.metrics.Metric;
 import io.quorate.metrics.Total;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.MemoryUse;
 import io.quorate.replica.Status;
 import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.tree.Quota;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /// Collects all metrics of a server under ZooKeeper's names, for `mntr`, the HTTP command `monitor` and Prometheus.
 public final class Monitor {
@@ -75,13 +84,13 @@ public final class Monitor {
             monitor.put("synced_observers", status.learners().observers());
         }
         monitor.measured(stats, connections);
-        QuotaMetrics.emit(stats.quotas(), monitor::put);
+        monitor.quotas(stats.quotas());
         monitor.put(
                 "quota_exceeded_error_per_namespace",
                 new NumberSet(stats.measurements().quotaRejections().snapshot(), true));
-        ConditionMetrics.emit(stats, monitor::put);
-        MemoryMetrics.emit(status.memory(), monitor::put);
-        DiskMetrics.emit(stats.diskCondition(), monitor::put);
+        monitor.conditions(stats);
+        monitor.memory(status.memory());
+        monitor.disk(stats.diskCondition());
         UnsupportedMetrics.emit(monitor::put);
         return monitor.values;
     }
@@ -182,5 +191,84 @@ public final class Monitor {
 
     private void put(String name, Object value) {
         values.put(name, value);
+    }
+
+    private void memory(MemoryUse memory) {
+        put("memory_used_bytes", memory.usedBytes());
+        put("memory_limit_bytes", memory.limitBytes());
+        ServerId limiting = memory.limitingServer();
+        put("memory_limit_server", limiting == null ? -1L : limiting.value());
+        put("memory_full", memory.full() ? 1L : 0L);
+        put("memory_refused_writes", new Total(memory.refusedWrites()));
+        put("client_memory_bytes", memory.clients().usedBytes());
+        put("client_memory_limit_bytes", memory.clients().limitBytes());
+        put("memory_refused_requests", new Total(memory.clients().refusedRequests()));
+    }
+
+    /// As last published: does not access the disk.
+    private void disk(DiskCondition disk) {
+        put("disk_free_bytes", byDirectory(disk, DiskSpace::freeBytes));
+        put("disk_total_bytes", byDirectory(disk, DiskSpace::totalBytes));
+        put("damage_found_count", new Total(disk.damageFoundCount()));
+        put("damage_healed_count", new Total(disk.damageHealedCount()));
+        put("file_check_bytes", new Total(disk.checkedBytes()));
+        put("disk_reclaimed_bytes", new Total(disk.reclaimedBytes()));
+    }
+
+    private static NumberSet byDirectory(DiskCondition disk, ToLongFunction<DiskSpace> bytes) {
+        SortedMap<String, Long> members = new TreeMap<>();
+        DiskSpace log = disk.logSpace();
+        DiskSpace data = disk.dataSpace();
+        if (log != null && data != null) {
+            members.put("log", bytes.applyAsLong(log));
+            members.put("snapshots", bytes.applyAsLong(data));
+        }
+        return new NumberSet(members, false);
+    }
+
+    /// Every kind and severity has a series, so that a rule can tell "absent" from "not scraped".
+    private void conditions(ServerStats stats) {
+        List<Condition> conditions = stats.conditions();
+        SortedMap<String, Long> active = new TreeMap<>();
+        for (ConditionKind kind : ConditionKind.values()) {
+            active.put(kind.id(), conditions.stream().anyMatch(condition -> condition.is(kind)) ? 1L : 0L);
+        }
+        put("condition_active", new NumberSet(active, false));
+        SortedMap<String, Long> counts = new TreeMap<>();
+        for (Severity severity : Severity.values()) {
+            counts.put(
+                    severity.id(),
+                    conditions.stream()
+                            .filter(condition -> condition.severity() == severity)
+                            .count());
+        }
+        put("conditions", new NumberSet(counts, false));
+        put("certificate_expiry_seconds", new NumberSet(stats.certificateSecondsLeft(), false));
+        put("backup_age_seconds", stats.backupAgeSeconds());
+    }
+
+    /// Sums per namespace, which is the first element of a path, as in ZooKeeper.
+    private void quotas(List<Quota> quotas) {
+        put("quota_count_limit_per_namespace", sums(quotas, Quota::countLimit));
+        put("quota_bytes_limit_per_namespace", sums(quotas, Quota::bytesLimit));
+        put(
+                "quota_count_usage_per_namespace",
+                sums(quotas, quota -> quota.usage().count()));
+        put(
+                "quota_bytes_usage_per_namespace",
+                sums(quotas, quota -> quota.usage().bytes()));
+    }
+
+    /// A namespace without any limit has -1.
+    private static NumberSet sums(List<Quota> quotas, ToLongFunction<Quota> number) {
+        SortedMap<String, Long> sums = new TreeMap<>();
+        for (Quota quota : quotas) {
+            String namespace = quota.prefix().split("/", 3)[1];
+            sums.merge(namespace, number.applyAsLong(quota), (one, other) -> {
+                boolean bothCount = one >= 0 && other >= 0;
+                return bothCount ? one + other : Math.max(one, other);
+            });
+        }
+        return new NumberSet(sums, false);
     }
 }

@@ -32,29 +32,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Exports the metrics to Prometheus. They have ZooKeeper's names, so existing dashboards keep working. In
 /// addition, each operation has a latency histogram, which can be aggregated across servers.
 public final class Prometheus {
-    /// The upper bounds of the histogram buckets, in microseconds.
-    private static final List<Long> BUCKETS = List.of(
-            100L,
-            200L,
-            500L,
-            1_000L,
-            2_000L,
-            5_000L,
-            10_000L,
-            20_000L,
-            50_000L,
-            100_000L,
-            200_000L,
-            500_000L,
-            1_000_000L,
-            2_000_000L,
-            5_000_000L,
-            10_000_000L);
+    /// The upper bounds of the histogram buckets, in microseconds: 100, 200, 500, 1000 and so on, up to 10 s.
+    private static final List<Long> BUCKETS = Stream.iterate(100L, decade -> decade * 10)
+            .flatMap(decade -> Stream.of(decade, 2 * decade, 5 * decade))
+            .limit(16)
+            .toList();
 
     /// Matches the protobuf format in an `Accept` header. It is not offered, because it would need the protobuf
     /// library.
@@ -149,10 +137,8 @@ public final class Prometheus {
     /// @param members the values by key; the key is empty for a single value
     private static MetricSnapshot numbers(String name, Map<String, ? extends Number> members) {
         List<UnknownDataPointSnapshot> points = members.entrySet().stream()
-                .map(member -> UnknownDataPointSnapshot.builder()
-                        .labels(labels(member.getKey()))
-                        .value(member.getValue().doubleValue())
-                        .build())
+                .map(member ->
+                        new UnknownDataPointSnapshot(member.getValue().doubleValue(), labels(member.getKey()), null))
                 .toList();
         return new UnknownSnapshot(new MetricMetadata(name, name), points);
     }

@@ -17,9 +17,8 @@ public final class ConnectionLine {
     }
 
     public static String address(Connections.Row row) {
-        return "/"
-                + new HostPort(
-                        row.remote().getAddress().getHostAddress(), row.remote().getPort());
+        var remote = row.remote();
+        return "/" + new HostPort(remote.getAddress().getHostAddress(), remote.getPort());
     }
 
     static String full(Connections.Row row) {

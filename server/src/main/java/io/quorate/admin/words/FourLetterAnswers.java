@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Answers the four-letter words: ZooKeeper's, `hotp` and `cond`.
 ///
 /// Only whitelisted words are executed; `srvr` and `cond` are always allowed. While the server is not serving clients,
-/// most
-/// words get ZooKeeper's "not currently serving requests" line.
+/// most words get ZooKeeper's "not currently serving requests" line.
 public final class FourLetterAnswers implements FourLetterWords {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
 

@@ -18,18 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /// The default audit log file. It has ZooKeeper's name and layout, rolls at 10 MB, and keeps ten old files. Not
 /// thread-safe.
-final class AuditFile {
+record AuditFile(RollingFileAppender<ILoggingEvent> appender) {
     private static final int KEPT_FILES = 10;
     private static final long MAX_BYTES = 10 << 20;
 
     /// How often Logback checks the file size. Its default is a minute, but a busy server fills a file in 200 ms.
     private static final Duration SIZE_CHECK_INTERVAL = Duration.buildByMilliseconds(100);
-
-    private final RollingFileAppender<ILoggingEvent> appender;
-
-    private AuditFile(RollingFileAppender<ILoggingEvent> appender) {
-        this.appender = appender;
-    }
 
     /// Directs the logger `name` to the default file only. Returns null if the operator has configured an appender.
     static @Nullable AuditFile openUnlessConfigured(String name, String directory) {

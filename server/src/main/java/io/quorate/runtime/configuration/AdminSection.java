@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of the admin server and of the metrics ports.
-final class AdminSection {
+record AdminSection(ConfigValues values) {
     /// By default, the admin server is not reachable from other machines.
     private static final String DEFAULT_HOST = "127.0.0.1";
 
@@ -21,12 +21,6 @@ final class AdminSection {
 
     private static final int DEFAULT_PORT = 8080;
     private static final int DEFAULT_METRICS_PORT = 7000;
-
-    private final ConfigValues values;
-
-    private AdminSection(ConfigValues values) {
-        this.values = values;
-    }
 
     static Admin read(ConfigValues values) throws InvalidConfigException {
         AdminSection section = new AdminSection(values);

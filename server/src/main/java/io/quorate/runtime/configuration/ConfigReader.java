@@ -130,7 +130,7 @@ public final class ConfigReader {
         Path logDir = values.path("dataLogDir");
         Directories directories = new Directories(
                 dataDir, logDir == null ? dataDir : logDir, values.propertyFlag("datadir.autocreate", true));
-        Storage storage = StorageSection.read(values, maxFrameBytes());
+        Storage storage = new StorageSection(values, maxFrameBytes()).read();
         ServerConfig.PeerTiming peers = PeerSection.read(values, timing);
         AuthSettings auth = AuthSection.read(values, section.hasSecureClients());
         ServerConfig.Znodes znodes = ZnodesSection.read(values, membership.self());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The entries of a configuration file in Java properties syntax, with trimmed keys and values. As in
 /// ZooKeeper, the last value of a repeated key is used.
@@ -54,13 +55,9 @@ public record ConfigText(
 
     /// Escapes non-ASCII characters, so that this server and ZooKeeper read the same value in any file encoding.
     public static String escaped(String value) {
-        StringBuilder escaped = new StringBuilder();
-        value.chars()
-                .forEach(character -> escaped.append(
-                        character < ASCII_LIMIT
-                                ? String.valueOf((char) character)
-                                : String.format("\\u%04x", character)));
-        return escaped.toString();
+        return value.chars()
+                .mapToObj(c -> c < ASCII_LIMIT ? Character.toString(c) : String.format("\\u%04x", c))
+                .collect(Collectors.joining());
     }
 
     /// @param bytes the raw bytes of the file, one per character

@@ -1,6 +1,7 @@
 package io.quorate.runtime.configuration;
 
 import io.quorate.zab.quorum.ConfigLines;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -198,9 +199,7 @@ final class KnownKeys {
     /// The Levenshtein distance.
     private static int editDistance(String a, String b) {
         int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            row[j] = j;
-        }
+        Arrays.setAll(row, j -> j);
         for (int i = 1; i <= a.length(); i++) {
             int diagonal = row[0];
             row[0] = i;

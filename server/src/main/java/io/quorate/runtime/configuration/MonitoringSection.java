@@ -10,14 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of optional monitoring: JVM pauses, path statistics and traces.
-final class MonitoringSection {
-
-    private final ConfigValues values;
-
-    private MonitoringSection(ConfigValues values) {
-        this.values = values;
-    }
-
+record MonitoringSection(ConfigValues values) {
     static Monitoring read(ConfigValues values) throws InvalidConfigException {
         MonitoringSection section = new MonitoringSection(values);
         return new Monitoring(section.pauses(), section.pathReports(), section.traces(), AgeWarnings.read(values));

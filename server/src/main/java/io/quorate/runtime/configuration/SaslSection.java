@@ -1,5 +1,7 @@
 package io.quorate.runtime.configuration;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.quorate.auth.SaslScheme;
 import io.quorate.runtime.configuration.ServerConfig.ClientSasl;
 import io.quorate.runtime.configuration.ServerConfig.PeerSasl;
@@ -87,13 +89,9 @@ final class SaslSection {
         boolean enabled = values.flag("quorum.auth.enableSasl", false);
         boolean learner = values.flag("quorum.auth.learnerRequireSasl", false);
         boolean server = values.flag("quorum.auth.serverRequireSasl", false);
-        if (!enabled && learner) {
-            throw new InvalidConfigException(
-                    "quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.learnerRequireSasl");
-        }
-        if (!enabled && server) {
-            throw new InvalidConfigException(
-                    "quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.serverRequireSasl");
+        if (!enabled && (learner || server)) {
+            throw new InvalidConfigException("quorum.auth.enableSasl is disabled, so cannot enable quorum.auth."
+                    + (learner ? "learnerRequireSasl" : "serverRequireSasl"));
         }
         if (server && !learner) {
             throw new InvalidConfigException(
@@ -102,8 +100,9 @@ final class SaslSection {
         if (!enabled) {
             return null;
         }
-        String learnerSection = text(values, "quorum.auth.learner.saslLoginContext", "QuorumLearner");
-        String serverSection = text(values, "quorum.auth.server.saslLoginContext", "QuorumServer");
+        String learnerSection =
+                requireNonNullElse(values.text("quorum.auth.learner.saslLoginContext"), "QuorumLearner");
+        String serverSection = requireNonNullElse(values.text("quorum.auth.server.saslLoginContext"), "QuorumServer");
         for (String section : learner ? List.of(learnerSection, serverSection) : List.of(serverSection)) {
             if (!hasSection(section, values)) {
                 throw new InvalidConfigException("quorum.auth.enableSasl=true requires a section " + section
@@ -114,12 +113,7 @@ final class SaslSection {
                 learner ? learnerSection : null,
                 serverSection,
                 server,
-                text(values, "quorum.auth.kerberos.servicePrincipal", "zkquorum/localhost"),
+                requireNonNullElse(values.text("quorum.auth.kerberos.servicePrincipal"), "zkquorum/localhost"),
                 renewal(values));
-    }
-
-    private static String text(ConfigValues values, String key, String defaultValue) {
-        String value = values.text(key);
-        return value == null ? defaultValue : value;
     }
 }

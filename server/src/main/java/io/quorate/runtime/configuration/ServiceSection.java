@@ -8,13 +8,7 @@ import io.quorate.runtime.backpressure.ResponseMemoryLimit;
 
 /// Reads the keys that define how clients are served. A standalone server always serves clients, and all its
 /// sessions are global.
-final class ServiceSection {
-    private final ConfigValues values;
-
-    private ServiceSection(ConfigValues values) {
-        this.values = values;
-    }
-
+record ServiceSection(ConfigValues values) {
     static ServiceSettings read(ConfigValues values, boolean ensemble) throws InvalidConfigException {
         ServiceSection section = new ServiceSection(values);
         boolean leaderServes = !values.propertyIs("no", "leaderServes", "yes");

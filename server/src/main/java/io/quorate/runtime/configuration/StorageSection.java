@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /// Reads the keys of the txn log and of snapshots.
-final class StorageSection {
+record StorageSection(ConfigValues values, int maxFrameBytes) {
     private static final int MIN_RETAINED_SNAPSHOTS = 3;
     private static final int MIN_SNAP_COUNT = 2;
     private static final int DEFAULT_SNAP_SIZE_KIB = 4 << 20;
@@ -21,24 +21,12 @@ final class StorageSection {
 
     private static final int MAX_RECORD_BYTES = Integer.MAX_VALUE - (16 << 20);
 
-    private final ConfigValues values;
-    private final int maxFrameBytes;
-
-    private StorageSection(ConfigValues values, int maxFrameBytes) {
-        this.values = values;
-        this.maxFrameBytes = maxFrameBytes;
-    }
-
-    static Storage read(ConfigValues values, int maxFrameBytes) throws InvalidConfigException {
-        return new StorageSection(values, maxFrameBytes).storage();
-    }
-
     /// Whether this server computes and stores the digest of its tree.
     static boolean digests(ConfigValues values) {
         return values.propertyFlag("digest.enabled", true);
     }
 
-    private Storage storage() throws InvalidConfigException {
+    Storage read() throws InvalidConfigException {
         int retained = values.number("autopurge.snapRetainCount", 3, Integer.MIN_VALUE, "a number of snapshots");
         if (retained < MIN_RETAINED_SNAPSHOTS) {
             values.warn("autopurge.snapRetainCount=" + retained + " is less than 3; 3 snapshots are kept.");

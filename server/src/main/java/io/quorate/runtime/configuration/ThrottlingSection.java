@@ -6,15 +6,9 @@ import io.quorate.runtime.configuration.ServerConfig.ConnectionTokens;
 import io.quorate.runtime.configuration.ServerConfig.Throttling;
 
 /// Reads the keys that throttle requests and connections, and warns about those that have no effect here.
-final class ThrottlingSection {
+record ThrottlingSection(ConfigValues values) {
     private static final String TOKENS = "a number of tokens";
     private static final int DEFAULT_LARGE_REQUESTS_BYTES = 100 << 20;
-
-    private final ConfigValues values;
-
-    private ThrottlingSection(ConfigValues values) {
-        this.values = values;
-    }
 
     static Throttling read(ConfigValues values, ServiceSettings service) {
         ThrottlingSection section = new ThrottlingSection(values);

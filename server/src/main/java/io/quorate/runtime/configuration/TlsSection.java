@@ -19,17 +19,9 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the TLS keys: `ssl.*` for clients, `ssl.quorum.*` for connections between servers.
-final class TlsSection {
+record TlsSection(ConfigValues values, String prefix) {
     /// `SSLContext` names that do not select a specific protocol version.
     private static final Set<String> ANY_VERSION = Set.of("tls", "ssl", "default");
-
-    private final ConfigValues values;
-    private final String prefix;
-
-    private TlsSection(ConfigValues values, String prefix) {
-        this.values = values;
-        this.prefix = prefix;
-    }
 
     /// Returns null if clients cannot use TLS, not even after a reconfiguration.
     static @Nullable ClientTls ofClients(ConfigValues values, ClientAddress secure) throws InvalidConfigException {

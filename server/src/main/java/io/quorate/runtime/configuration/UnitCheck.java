@@ -5,17 +5,11 @@ import java.time.Duration;
 
 /// Warns about values that were probably meant in another unit. Session timeouts are in milliseconds,
 /// `initLimit` and `syncLimit` in ticks, and the purge interval in hours.
-final class UnitCheck {
+record UnitCheck(ConfigValues values) {
     private static final int MIN_PLAUSIBLE_TICK_MILLIS = 50;
     private static final int MIN_PLAUSIBLE_SESSION_MILLIS = 100;
     private static final Duration MAX_PLAUSIBLE_LIMIT = Duration.ofHours(1);
     private static final Duration MAX_PLAUSIBLE_PURGE_INTERVAL = Duration.ofDays(366);
-
-    private final ConfigValues values;
-
-    UnitCheck(ConfigValues values) {
-        this.values = values;
-    }
 
     void check(Timing timing) {
         int tick = timing.tickMillis();

@@ -3,7 +3,6 @@ package io.quorate.runtime.disk;
 import io.quorate.storage.directory.Maintenance;
 import io.quorate.tree.Tree;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -41,7 +40,7 @@ record Checkpoints(
             }
             if (roll.end().isAtMost(tree.zxid())) {
                 snapshots.awaitLogged(tree);
-                return onSnapshotThread(() -> work.run(roll, tree));
+                return snapshots.call(() -> work.run(roll, tree));
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -57,9 +56,5 @@ record Checkpoints(
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException("the storage thread does not respond", e);
         }
-    }
-
-    <T> T onSnapshotThread(Callable<T> work) throws IOException, InterruptedException {
-        return snapshots.call(work);
     }
 }

@@ -7,8 +7,8 @@ import io.quorate.runtime.configuration.DiskGuards;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.SpaceGauge.Reading;
 import io.quorate.runtime.disk.SpaceGauge.Volume;
-import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
+import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.Maintenance;
 import io.quorate.storage.directory.RejoinMarker;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,18 +55,6 @@ public final class DiskCare {
     /// Whether damage from the start has not healed yet.
     private boolean awaitsPeers;
 
-    /// The access to the running server.
-    ///
-    /// @param storageThread runs work between two batches of storage commands
-    /// @param status does not block
-    /// @param committed the tree if it is known to be committed, otherwise null
-    public record Running(
-            DiskCondition condition,
-            Executor storageThread,
-            SnapshotThread snapshots,
-            Supplier<Status> status,
-            Supplier<@Nullable Tree> committed) {}
-
     public DiskCare(ServerConfig config, DataDirectory directory) {
         this.directory = directory;
         directories = config.directories();
@@ -101,18 +88,18 @@ public final class DiskCare {
         return pathAndDataBytes + (long) ZNODE_BYTES * znodes;
     }
 
-    public void start(Running server, FatalErrorHandler fatalErrors) {
-        DiskCondition condition = server.condition();
-        Checkpoints checkpoints = new Checkpoints(
-                new Maintenance(directory), server.storageThread(), server.snapshots(), server.committed());
+    /// @param storageThread runs work between two batches of storage commands
+    public void start(
+            LiveServerStats server, Executor storageThread, SnapshotThread snapshots, FatalErrorHandler fatalErrors) {
+        DiskCondition condition = server.diskCondition();
+        Checkpoints checkpoints = new Checkpoints(new Maintenance(directory), storageThread, snapshots, server::tree);
         BackgroundCheck check = new BackgroundCheck(directory, checkpoints, condition, guards.checkBytesPerSecond());
         directory.log().reportSuspectsTo(check::suspect);
-        threads.add(fatalErrors.thread("file-check", FailureKind.UNEXPECTED, check));
-        threads.add(fatalErrors.thread("disk-watch", FailureKind.UNEXPECTED, () -> watch(server)));
+        threads.add(fatalErrors.thread("file-check", check));
+        threads.add(fatalErrors.thread("disk-watch", () -> watch(server)));
         SpaceReclaimer allowed = reclaimer;
         if (allowed != null) {
-            threads.add(
-                    fatalErrors.thread("disk-reclaim", FailureKind.UNEXPECTED, () -> reclaim(allowed, checkpoints)));
+            threads.add(fatalErrors.thread("disk-reclaim", () -> reclaim(allowed, checkpoints)));
         }
         for (Thread thread : threads) {
             thread.setDaemon(true);
@@ -130,18 +117,18 @@ public final class DiskCare {
         long unused = measure(condition);
     }
 
-    private void watch(Running server) {
+    private void watch(LiveServerStats server) {
         Maintenance maintenance = new Maintenance(directory);
         try {
             while (true) {
-                Status.Counts counts = server.status().get().counts();
+                Status.Counts counts = server.status().counts();
                 snapshotBytes = snapshotBytesOf(counts.znodes(), counts.approximateSizeBytes());
-                Thread.sleep(measure(server.condition()));
+                Thread.sleep(measure(server.diskCondition()));
                 maintenance.recordHistoryEnd();
                 if (awaitsPeers && directory.damage() == null && directory.rejoinMarker() == RejoinMarker.NONE) {
                     awaitsPeers = false;
                     LOG.info("Healed: this server has its history from the leader, and votes again");
-                    server.condition().onDamageHealed(System.currentTimeMillis());
+                    server.diskCondition().onDamageHealed(System.currentTimeMillis());
                 }
             }
         } catch (InterruptedException e) {

@@ -202,14 +202,7 @@ public final class MembershipFiles {
 
     private static String key(String line) {
         String text = ConfigText.decoded(line).strip();
-        if (isComment(text)) {
-            return "";
-        }
-        int end = 0;
-        while (end < text.length() && "=: \t".indexOf(text.charAt(end)) < 0) {
-            end++;
-        }
-        return text.substring(0, end);
+        return isComment(text) ? "" : text.split("[=: \t]", 2)[0];
     }
 
     /// Whether the line ends with an odd number of backslashes, which continues the entry on the next line.

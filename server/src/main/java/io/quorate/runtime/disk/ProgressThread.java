@@ -1,7 +1,6 @@
 package io.quorate.runtime.disk;
 
 import io.quorate.protocol.peer.Progress;
-import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.LostWrites;
@@ -30,7 +29,7 @@ public final class ProgressThread {
 
     public ProgressThread(DataDirectory directory, FatalErrorHandler fatalErrors) {
         this.directory = directory;
-        thread = fatalErrors.thread("progress", FailureKind.UNEXPECTED, this::run);
+        thread = fatalErrors.thread("progress", this::run);
         thread.setDaemon(true);
     }
 

@@ -70,7 +70,7 @@ final class SpaceReclaimer {
         }
         long bytes = checkpoints == null
                 ? maintenance.purge(retainCount)
-                : checkpoints.onSnapshotThread(() -> maintenance.purge(retainCount));
+                : checkpoints.snapshots().call(() -> maintenance.purge(retainCount));
         // If files were deleted, one more purge finds out whether that was all.
         purged.put(retainCount, before);
         return bytes;

@@ -21,14 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Opens and loads a server's directories. It decides whether damage heals from the peers, and says what to do if not.
-public final class Startup {
+public record Startup(ServerConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.runtime.Server");
-
-    private final ServerConfig config;
-
-    public Startup(ServerConfig config) {
-        this.config = config;
-    }
 
     public DataDirectory open() {
         ServerConfig.Storage storage = config.storage();

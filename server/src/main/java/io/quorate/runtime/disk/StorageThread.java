@@ -7,7 +7,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.TtlForms;
@@ -61,8 +60,7 @@ public final class StorageThread {
         this.directory = directory;
         this.storageWork = new StorageWork(directory, membership, forms, this::flush, snapshots::take, done);
         this.measurements = measurements;
-        this.thread =
-                fatalErrors.thread("storage", FailureKind.UNEXPECTED, () -> queue.serve(BATCH_BYTES, this::execute));
+        this.thread = fatalErrors.thread("storage", () -> queue.serve(BATCH_BYTES, this::execute));
         setFlushWarningMillis(flushWarningMillis);
         // This tells the replica nothing new, except that the disk does not hang.
         directory.reportProgressTo(

@@ -1,6 +1,5 @@
 package io.quorate.runtime.http;
 
-import io.quorate.admin.RecentEvents;
 import io.quorate.admin.conditions.CertificatesInUse.Port;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.admin.metrics.QuantileWindow;
@@ -35,11 +34,7 @@ public final class AdminPorts {
     }
 
     public static void open(
-            ServerConfig config,
-            LiveServerStats stats,
-            RecentEvents recentEvents,
-            SnapshotEndpoints snapshots,
-            ShutdownSequence shutdown) {
+            ServerConfig config, LiveServerStats stats, SnapshotEndpoints snapshots, ShutdownSequence shutdown) {
         ServerConfig.Admin admin = config.admin();
         AdminPorts ports = new AdminPorts(shutdown);
         if (!admin.enabled() && admin.metrics().isEmpty()) {
@@ -52,7 +47,7 @@ public final class AdminPorts {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
                     .filter(found -> hasConsole)
-                    .map(found -> found.get().open(stats, recentEvents, stats::clientAddress, config))
+                    .map(found -> found.get().open(stats, stats.recentEvents(), stats::clientAddress, config))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             WebHandler adminPages = new LazyHandler(
@@ -63,7 +58,7 @@ public final class AdminPorts {
                     admin.host(),
                     admin.port(),
                     stats.certificates().watch(Port.ADMIN, encryption(admin.tls())),
-                    admin.token() == null ? adminPages : TokenAuthenticator.with(admin.token(), adminPages));
+                    admin.token() == null ? adminPages : new TokenAuthenticator(admin.token(), adminPages));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
             WebHandler page = new LazyHandler(() -> {

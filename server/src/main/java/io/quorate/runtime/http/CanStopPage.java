@@ -15,13 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The page `/can-stop`. It tells whether the ensemble keeps its quorum if this server, or another one, stops now.
-final class CanStopPage {
-    private final ServerStats stats;
-
-    CanStopPage(ServerStats stats) {
-        this.stats = stats;
-    }
-
+record CanStopPage(ServerStats stats) {
     WebResponse answer(WebRequest request) {
         Status status = stats.status();
         ServerId server;

@@ -8,28 +8,12 @@ import io.quorate.transport.web.WebResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The commands of ZooKeeper's HTTP admin server, with the same aliases, fields and layout, plus `hot_paths`.
 ///
 /// Each reply ends with `command`, the primary name, and `error`, which is null on success.
 final class Commands {
-    /// The commands of probes and metric collectors. They show no path, session, client or setting, and change
-    /// nothing.
-    private static final Set<String> FOR_MONITORING = Set.of(
-            "dirs",
-            "get_trace_mask",
-            "hash",
-            "is_read_only",
-            "last_snapshot",
-            "leader",
-            "monitor",
-            "ruok",
-            "server_stats",
-            "watch_summary",
-            "zabstate");
-
     private final ServerStats stats;
     private final List<Command> all;
     private final Map<String, Command> byName = new HashMap<>();
@@ -44,31 +28,31 @@ final class Commands {
                 Command.query("configuration conf config", server::configuration),
                 Command.action("connection_stat_reset crst", stats::resetConnections),
                 Command.query("connections cons", server::connections),
-                Command.query("dirs", server::directories),
+                Command.probe("dirs", server::directories),
                 Command.query("dump", sessions::dump),
                 Command.query("environment env envi", server::environment).always(),
-                Command.query("get_trace_mask gtmk", server::traceMask).always(),
-                Command.query("hash", server::digests),
+                Command.probe("get_trace_mask gtmk", server::traceMask).always(),
+                Command.probe("hash", server::digests),
                 Command.query("hot_paths hotp", () -> HotPathList.fields(stats)).always(),
                 Command.query("initial_configuration icfg", server::initialConfiguration),
-                Command.query("is_read_only isro", server::readOnly),
-                Command.query("last_snapshot lsnp", server::lastSnapshot),
-                Command.query("leader lead", ensemble::leader),
-                Command.query("monitor mntr", server::monitor).always(),
+                Command.probe("is_read_only isro", server::readOnly),
+                Command.probe("last_snapshot lsnp", server::lastSnapshot),
+                Command.probe("leader lead", ensemble::leader),
+                Command.probe("monitor mntr", server::monitor).always(),
                 Command.action("observer_connection_stat_reset orst", stats::resetObservers),
                 Command.query("observers obsr", ensemble::observers),
-                Command.query("ruok", Fields::new),
-                Command.query("server_stats srvr", server::statistics),
-                new Command(List.of("set_trace_mask", "stmk"), server::setTraceMask, true, true),
+                Command.probe("ruok", Fields::new),
+                Command.probe("server_stats srvr", server::statistics),
+                new Command(List.of("set_trace_mask", "stmk"), server::setTraceMask, true, Command.Access.CHANGE),
                 Command.action("stat_reset srst", stats::resetTotals),
                 Command.query("stats stat", server::statisticsWithConnections),
                 Command.query("system_properties sysp", server::systemProperties)
                         .always(),
                 Command.query("voting_view", ensemble::votingView),
-                Command.query("watch_summary wchs", server::watchSummary),
+                Command.probe("watch_summary wchs", server::watchSummary),
                 Command.query("watches wchc", sessions::watches),
                 Command.query("watches_by_path wchp", sessions::watchesByPath),
-                Command.query("zabstate", ensemble::zabState).always());
+                Command.probe("zabstate", ensemble::zabState).always());
         all.forEach(command -> command.names().forEach(name -> byName.put(name, command)));
     }
 
@@ -88,13 +72,13 @@ final class Commands {
     /// Whether the command changes something. Such commands accept POST as well as GET.
     boolean isChange(String name) {
         Command command = byName.get(name);
-        return command != null && command.isChange();
+        return command != null && command.access() == Command.Access.CHANGE;
     }
 
     /// Whether the command shows paths, sessions, clients or settings, or changes something.
     boolean isSensitive(String name) {
         Command command = byName.get(name);
-        return command != null && !FOR_MONITORING.contains(command.name());
+        return command != null && command.access() != Command.Access.PROBE;
     }
 
     /// Runs a command and returns its JSON reply. An unknown command gets an error reply.

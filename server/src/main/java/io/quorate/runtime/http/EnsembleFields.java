@@ -10,13 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the replies of the commands about the ensemble.
-final class EnsembleFields {
-    private final ServerStats stats;
-
-    EnsembleFields(ServerStats stats) {
-        this.stats = stats;
-    }
-
+record EnsembleFields(ServerStats stats) {
     Fields leader() {
         Status status = stats.status();
         ServerId leader = status.leader();

@@ -12,16 +12,9 @@ import java.util.List;
 /// has all permissions on a znode.
 ///
 /// As in ZooKeeper, the schemes are `digest user:password`, `ip`, and `x509` for the TLS client certificate.
-final class HttpAuthorizer {
-
+record HttpAuthorizer(AuthSettings settings) {
     private static final List<Integer> ALL_PERMISSIONS =
             List.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN);
-
-    private final AuthSettings settings;
-
-    HttpAuthorizer(AuthSettings settings) {
-        this.settings = settings;
-    }
 
     /// @param acl the ACL of the znode that guards the command
     /// @throws CommandRejectedException with ZooKeeper's status and message

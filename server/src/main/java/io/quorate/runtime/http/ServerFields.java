@@ -11,22 +11,14 @@ import io.quorate.admin.words.Environment;
 import io.quorate.metrics.Metric;
 import io.quorate.metrics.Sizes;
 import io.quorate.model.SessionId;
-import io.quorate.protocol.txn.DigestAt;
 import io.quorate.replica.Status;
 import io.quorate.transport.clients.statistics.Connections;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /// Builds the replies of the commands about this server.
-final class ServerFields {
-    private final ServerStats stats;
-
-    ServerFields(ServerStats stats) {
-        this.stats = stats;
-    }
-
+record ServerFields(ServerStats stats) {
     Fields configuration() {
         ServerStats.Configured configured = stats.configured();
         return new Fields()
@@ -83,13 +75,12 @@ final class ServerFields {
     }
 
     Fields digests() {
-        List<Fields> digests = new ArrayList<>();
-        for (DigestAt past : stats.status().digests()) {
-            digests.add(new Fields()
-                    .with("zxid", past.zxid().value())
-                    .with("digest", past.digest().treeDigest())
-                    .with("digest_version", past.digest().version()));
-        }
+        List<Fields> digests = stats.status().digests().stream()
+                .map(past -> new Fields()
+                        .with("zxid", past.zxid().value())
+                        .with("digest", past.digest().treeDigest())
+                        .with("digest_version", past.digest().version()))
+                .toList();
         return new Fields().with("digests", digests);
     }
 

@@ -5,19 +5,13 @@ import io.quorate.admin.ServerStats;
 import io.quorate.admin.words.WatchTable;
 import io.quorate.model.SessionId;
 import io.quorate.replica.SessionsAndWatches;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /// Builds the replies of the commands that list sessions and watches.
-final class SessionAndWatchFields {
-    private final ServerStats stats;
-
-    SessionAndWatchFields(ServerStats stats) {
-        this.stats = stats;
-    }
-
+record SessionAndWatchFields(ServerStats stats) {
     static Fields notServing() {
         return new Fields().with("error", "This ZooKeeper instance is not currently serving requests");
     }
@@ -58,9 +52,7 @@ final class SessionAndWatchFields {
         return fields;
     }
 
-    private static List<Long> numbers(Iterable<SessionId> sessions) {
-        List<Long> numbers = new ArrayList<>();
-        sessions.forEach(session -> numbers.add(session.value()));
-        return numbers;
+    private static List<Long> numbers(Collection<SessionId> sessions) {
+        return sessions.stream().map(SessionId::value).toList();
     }
 }

@@ -33,24 +33,19 @@ final class TokenAuthenticator implements WebHandler {
     private final String secret;
     private final WebHandler delegate;
 
-    private TokenAuthenticator(Path file, String secret, WebHandler delegate) {
-        this.file = file;
-        this.secret = secret;
-        this.delegate = delegate;
-    }
-
     /// @param file the token file; if it is missing, it is created, readable only by the server's user
-    static TokenAuthenticator with(Path file, WebHandler delegate) {
+    TokenAuthenticator(Path file, WebHandler delegate) {
+        this.file = file;
+        this.delegate = delegate;
         try {
             if (!Files.exists(file)) {
                 write(file);
             }
-            String secret = Files.readString(file).strip();
+            secret = Files.readString(file).strip();
             if (secret.isEmpty()) {
                 throw new IOException(
                         file + " is empty: write the admin token into it, or delete it to generate a new token");
             }
-            return new TokenAuthenticator(file, secret, delegate);
         } catch (IOException e) {
             throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }

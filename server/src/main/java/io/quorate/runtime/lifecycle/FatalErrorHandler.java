@@ -21,8 +21,8 @@ public final class FatalErrorHandler {
     }
 
     /// Returns an unstarted thread that stops the server if `work` throws.
-    public Thread thread(String name, FailureKind defaultCode, Runnable work) {
-        return Thread.ofPlatform().name(name).unstarted(() -> runGuarded(name, defaultCode, work));
+    public Thread thread(String name, Runnable work) {
+        return Thread.ofPlatform().name(name).unstarted(() -> runGuarded(name, FailureKind.UNEXPECTED, work));
     }
 
     /// Runs `work`, and stops the server if it throws.

@@ -8,11 +8,9 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /// A real server, with the system's clock and sockets.
-record LiveServer(LiveServerStats stats, Supplier<Collection<ServerId>> peers, CountDownLatch askedToStop)
-        implements LocalServer {
+record LiveServer(LiveServerStats stats, CountDownLatch askedToStop) implements LocalServer {
     @Override
     public Status status() {
         return stats.status();
@@ -25,7 +23,7 @@ record LiveServer(LiveServerStats stats, Supplier<Collection<ServerId>> peers, C
 
     @Override
     public Collection<ServerId> connectedPeers() {
-        return peers.get();
+        return stats.recentEvents().connectedPeers();
     }
 
     @Override

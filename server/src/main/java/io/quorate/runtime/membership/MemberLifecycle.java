@@ -6,17 +6,14 @@ import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.SelfManagement;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.failover.StopVerdict;
-import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,24 +52,18 @@ public final class MemberLifecycle {
     }
 
     /// Starts a thread that the shutdown waits for, if the configuration asks for it.
-    ///
-    /// @param connectedPeers supplies the servers that are connected to the election port
     public static void start(
-            ServerConfig config,
-            LiveServerStats server,
-            Supplier<Collection<ServerId>> connectedPeers,
-            FatalErrorHandler fatalErrors,
-            ShutdownSequence shutdown) {
+            ServerConfig config, LiveServerStats server, FatalErrorHandler fatalErrors, ShutdownSequence shutdown) {
         if (!config.selfManagement().isEnabled() || config.membership().standalone()) {
             return;
         }
         CountDownLatch askedToStop = new CountDownLatch(1);
         MemberLifecycle lifecycle = new MemberLifecycle(
-                new LiveServer(server, connectedPeers, askedToStop),
+                new LiveServer(server, askedToStop),
                 config.membership().self(),
                 config.selfManagement(),
                 (long) config.timing().initLimitTicks() * config.timing().tickMillis());
-        Thread thread = fatalErrors.thread("membership", FailureKind.UNEXPECTED, lifecycle::run);
+        Thread thread = fatalErrors.thread("membership", lifecycle::run);
         thread.start();
         shutdown.add(() -> {
             askedToStop.countDown();

@@ -1,6 +1,5 @@
 package io.quorate.runtime.monitoring;
 
-import io.quorate.admin.RecentEvents;
 import io.quorate.admin.conditions.BackupCheck;
 import io.quorate.admin.conditions.CertificateCheck;
 import io.quorate.admin.conditions.ClientCheck;
@@ -34,36 +33,27 @@ public final class ConditionMonitor {
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final LiveServerStats stats;
-    private final Set<String> logged = new HashSet<>();
-
-    private ConditionMonitor(LiveServerStats stats) {
-        this.stats = stats;
-    }
+    private ConditionMonitor() {}
 
     /// @param lostWrites the files with writes that the ensemble has lost; null if there are none
     /// @param shutdown receives the thread
-    public static void start(
-            LiveServerStats stats,
-            RecentEvents events,
-            Supplier<@Nullable String> lostWrites,
-            ShutdownSequence shutdown) {
+    public static void start(LiveServerStats stats, Supplier<@Nullable String> lostWrites, ShutdownSequence shutdown) {
         BackgroundTimer timer = new BackgroundTimer("conditions", shutdown);
-        for (ConditionCheck check : checks(stats, events, lostWrites)) {
+        for (ConditionCheck check : checks(stats, lostWrites)) {
             stats.conditionTracker().add(check);
             timer.repeat(SECOND, SAMPLE_INTERVAL, () -> check.sample(System.nanoTime()));
         }
-        timer.repeat(SECOND, new ConditionMonitor(stats)::logChanges);
+        Set<String> logged = new HashSet<>();
+        timer.repeat(SECOND, () -> logChanges(stats, logged));
     }
 
-    private static List<ConditionCheck> checks(
-            LiveServerStats stats, RecentEvents events, Supplier<@Nullable String> lostWrites) {
+    private static List<ConditionCheck> checks(LiveServerStats stats, Supplier<@Nullable String> lostWrites) {
         ServerConfig.Membership membership = stats.config().membership();
         return List.of(
                 new EnsembleCheck(
                         membership.self(),
                         stats::status,
-                        events::connectedPeers,
+                        stats.recentEvents()::connectedPeers,
                         stats::observers,
                         membership.oracle() != null),
                 new RejoiningCheck(() -> stats.status().rejoining()),
@@ -83,7 +73,7 @@ public final class ConditionMonitor {
                 new DigestMismatchCheck(stats.measurements()));
     }
 
-    private void logChanges() {
+    private static void logChanges(LiveServerStats stats, Set<String> logged) {
         if (stats.isStopping()) {
             return;
         }

@@ -14,16 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Reports the size of the data files and the free disk space. Each call accesses the disk.
-final class DiskUsage {
-    private final ServerConfig.Directories directories;
-    private final int maxRecordBytes;
-
-    /// The directories are fixed at start-up; a reload does not change them.
-    DiskUsage(ServerConfig config) {
-        directories = config.directories();
-        maxRecordBytes = config.storage().maxRecordBytes();
-    }
-
+record DiskUsage(ServerConfig.Directories directories, int maxRecordBytes) {
     @Nullable
     LastSnapshot lastSnapshot() {
         try {

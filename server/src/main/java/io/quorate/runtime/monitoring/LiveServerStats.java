@@ -68,7 +68,7 @@ public final class LiveServerStats implements ServerStats {
 
     private final AtomicLong traceMask = new AtomicLong(DEFAULT_TRACE_MASK);
     private final Measurements measurements;
-    private final RecentEvents recentEvents;
+    private final RecentEvents recentEvents = new RecentEvents();
     private final String initialConfiguration;
     private final DiskUsage disk;
     private final ConditionTracker conditions = new ConditionTracker(System::nanoTime, System::currentTimeMillis);
@@ -89,18 +89,12 @@ public final class LiveServerStats implements ServerStats {
     private volatile @Nullable ReplicaAccess replica;
     private volatile @Nullable QuorumPort learners;
 
-    public LiveServerStats(
-            ServerConfig config,
-            String version,
-            Measurements measurements,
-            RecentEvents recentEvents,
-            Replica initialReplica) {
+    public LiveServerStats(ServerConfig config, String version, Measurements measurements, Replica initialReplica) {
         this.config = config;
         this.version = version;
         this.measurements = measurements;
-        this.recentEvents = recentEvents;
         this.initialConfiguration = Secrets.redactFile(text(config.file()));
-        this.disk = new DiskUsage(config);
+        this.disk = new DiskUsage(config.directories(), config.storage().maxRecordBytes());
         this.status = initialReplica.status();
         this.tree = initialReplica.tree();
         this.lastBackupMillis = initialReplica.lastBackupMillis();
@@ -230,6 +224,10 @@ public final class LiveServerStats implements ServerStats {
     /// The configuration in force, with the changes of a reload.
     public ServerConfig config() {
         return config;
+    }
+
+    public RecentEvents recentEvents() {
+        return recentEvents;
     }
 
     public ConditionTracker conditionTracker() {

@@ -46,20 +46,18 @@ public final class ReplicaLogger {
     /// @param audit null if the audit log is disabled
     /// @param cannotRejoin makes the failure that ends the server, given the voters without data
     public ReplicaLogger(
-            Measurements measurements,
+            LiveServerStats stats,
             @Nullable AuditLog audit,
-            RecentEvents recentEvents,
             Consumer<Effect.Restored> onRestored,
-            Consumer<String> onHandOverRefused,
             Consumer<Progress> onProgress,
             Function<List<ServerId>, RuntimeException> cannotRejoin) {
         this.onProgress = onProgress;
         this.cannotRejoin = cannotRejoin;
-        this.recentEvents = recentEvents;
+        this.recentEvents = stats.recentEvents();
         this.onRestored = onRestored;
-        this.onHandOverRefused = onHandOverRefused;
+        this.onHandOverRefused = stats.leaderChanges()::onRefused;
         this.audit = audit;
-        this.measurements = measurements;
+        this.measurements = stats.measurements();
     }
 
     public void write(Effect.Report report) {
@@ -99,12 +97,9 @@ public final class ReplicaLogger {
                         limitBytes,
                         limitedBy);
             }
-            case Effect.DeletingContainer(String path) -> {
+            case Effect.DeletingContainer(String path) ->
                 deletions.log("Attempting to delete candidate container: {}", path);
-            }
-            case Effect.QuotaExceeded(String message) -> {
-                quotas.log("{}", message);
-            }
+            case Effect.QuotaExceeded(String message) -> quotas.log("{}", message);
             case Effect.QuotaRejected(String path) ->
                 measurements.quotaRejections().add(path);
             case Effect.Restored restored -> {
@@ -128,9 +123,7 @@ public final class ReplicaLogger {
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);
-            case Effect.Warning(String message) -> {
-                warnings.log("{}", message);
-            }
+            case Effect.Warning(String message) -> warnings.log("{}", message);
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Keys that ZooKeeper reads by name, such as `sslQuorum`, never had a prefixed form. `docs/configuration.md` has the
 /// same list.
-final class PrefixedKeys {
+record PrefixedKeys(Map<String, String> file, Properties system) {
     private static final String HARDENED = "hardened";
     private static final String ENFORCED = "enforce.auth.enabled";
     private static final String SCHEMES = "enforce.auth.schemes";
@@ -33,14 +33,6 @@ final class PrefixedKeys {
     private static final Pattern TLS_KEY = Pattern.compile("(ssl\\.quorum\\.|ssl\\.|metricsProvider\\.ssl\\.)(.+)");
     private static final Pattern STORE_DETAIL =
             Pattern.compile("((?:server\\.)?trustStore|keyStore)\\.(?:password|passwordPath|type)");
-
-    private final Map<String, String> file;
-    private final Properties system;
-
-    private PrefixedKeys(Map<String, String> file, Properties system) {
-        this.file = file;
-        this.system = system;
-    }
 
     /// Returns the prefixed entries that take effect, with the prefix removed from their keys.
     static SortedMap<String, String> effectiveEntries(Map<String, String> file, Properties system) {

@@ -20,15 +20,9 @@ import java.util.function.Consumer;
 
 /// Reads the txns and snapshots of a server for tools, and changes nothing. If a server is using the same
 /// directories, its newest txns may be missing.
-public final class DataFileReader {
+public record DataFileReader(Disk disk) {
     /// The record limit for tools, which do not know the server's `jute.maxbuffer`.
     public static final int MAX_RECORD_BYTES = LogReader.TOOL_MAX_RECORD_BYTES;
-
-    private final Disk disk;
-
-    public DataFileReader(Disk disk) {
-        this.disk = disk;
-    }
 
     /// The log files of `directory`, the oldest first.
     public List<Path> logs(Path directory) throws IOException {

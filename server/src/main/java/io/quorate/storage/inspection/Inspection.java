@@ -36,15 +36,7 @@ import java.util.TreeSet;
 /// problem; this class lets tools report all of them.
 ///
 /// While a server is writing, the end of the newest log file keeps changing.
-public final class Inspection {
-    private final Disk disk;
-    private final int maxRecordBytes;
-
-    public Inspection(Disk disk, int maxRecordBytes) {
-        this.disk = disk;
-        this.maxRecordBytes = maxRecordBytes;
-    }
-
+public record Inspection(Disk disk, int maxRecordBytes) {
     /// The log files of `directory`, the oldest first.
     public List<LogSummary> logs(Path directory) throws IOException {
         List<LogSummary> summaries = new ArrayList<>();

@@ -12,18 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /// Repairs the end of the log after a crash: truncates a torn tail, and makes the readable records durable.
 /// Changes only the newest file that has records, and deletes newer files without any.
-public final class LogRepair {
+public record LogRepair(Disk disk, Path directory, LogSettings settings) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
-
-    private final Disk disk;
-    private final Path directory;
-    private final LogSettings settings;
-
-    public LogRepair(Disk disk, Path directory, LogSettings settings) {
-        this.disk = disk;
-        this.directory = directory;
-        this.settings = settings;
-    }
 
     /// @param knownDurable a txn that no crash can have torn; {@link Zxid#ZERO} if none is known
     /// @throws StorageFailure if the newest file is damaged

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// While one of the servers' timeouts is running, such as that of a session without a client, they get every
 /// tick. Otherwise the clock {@link Timeline#jump jumps} to the next end of a TTL or of an injected delay. So
 /// everything ends at the time and in the order in which it would without jumps.
-final class FastForward {
+record FastForward(List<InProcessServer> servers, Timeline timeline) {
     /// The first step between two attempts to jump. It doubles with each attempt that fails.
     private static final long FIRST_STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -30,14 +30,6 @@ final class FastForward {
 
     /// The part of a server's state that pings do not change.
     private record Activity(boolean serves, boolean readOnly, boolean holds, boolean awaitsDisk, Zxid zxid) {}
-
-    private final List<InProcessServer> servers;
-    private final Timeline timeline;
-
-    FastForward(List<InProcessServer> servers, Timeline timeline) {
-        this.servers = servers;
-        this.timeline = timeline;
-    }
 
     void advance(long nanos) {
         long end = timeline.elapsedNanos() + nanos;

@@ -7,15 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the sessions of an ensemble on its servers, and injects the faults that hit one session.
-final class Sessions {
-    private final List<InProcessServer> servers;
-    private final Faults faults;
-
-    Sessions(List<InProcessServer> servers, Faults faults) {
-        this.servers = servers;
-        this.faults = faults;
-    }
-
+record Sessions(List<InProcessServer> servers, Faults faults) {
     /// Returns null if the session is not connected.
     @Nullable
     InProcessServer serverOf(SessionId session) {

@@ -20,8 +20,12 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
 
     /// @throws IllegalArgumentException if this JVM does not support the algorithm
     public DigestScheme {
+        MessageDigest ignored = newDigest(algorithm);
+    }
+
+    private static MessageDigest newDigest(String algorithm) {
         try {
-            MessageDigest.getInstance(algorithm);
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalArgumentException(
                     "The digest algorithm \"" + algorithm + "\" of the digest scheme is not known to this Java;"
@@ -40,18 +44,10 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
     @Override
     public Authentication authenticate(byte[] credentials, String peerAddress) {
         String text = new String(credentials, UTF_8);
-        String id = userName(text) + ":" + hash(text);
+        byte[] hash = newDigest(algorithm).digest(text.getBytes(UTF_8));
+        String id = userName(text) + ":" + Base64.getEncoder().encodeToString(hash);
         Identity user = new Identity(NAME, id);
         return new Authentication.Accepted(id.equals(superDigest) ? List.of(Identity.SUPER, user) : List.of(user));
-    }
-
-    private String hash(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance(algorithm).digest(text.getBytes(UTF_8));
-            return Base64.getEncoder().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the digest algorithm is no longer available", e);
-        }
     }
 
     /// As in ZooKeeper, an id must contain exactly one colon, not counting trailing ones.

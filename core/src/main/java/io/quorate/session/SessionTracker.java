@@ -3,7 +3,6 @@ package io.quorate.session;
 import io.quorate.model.Invariant;
 import io.quorate.model.SessionId;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// Tracks the expiry of sessions on the leader.
 ///
@@ -149,29 +147,12 @@ public final class SessionTracker {
     /// #MAX_EXPIRY_BATCH}; the rest are due immediately, but survive if they are touched before the next call.
     public List<SessionId> expire(long nowMillis) {
         List<SessionId> expired = new ArrayList<>();
-        Map.@Nullable Entry<Long, Set<SessionId>> first = buckets.firstEntry();
-        while (first != null && first.getKey() <= nowMillis && expired.size() < MAX_EXPIRY_BATCH) {
-            Iterator<SessionId> bucket = first.getValue().iterator();
-            while (bucket.hasNext() && expired.size() < MAX_EXPIRY_BATCH) {
-                SessionId session = bucket.next();
-                bucket.remove();
-                markExpired(session);
-                expired.add(session);
-            }
-            if (first.getValue().isEmpty()) {
-                buckets.pollFirstEntry();
-            }
-            first = buckets.firstEntry();
+        while (!buckets.isEmpty() && buckets.firstKey() <= nowMillis && expired.size() < MAX_EXPIRY_BATCH) {
+            SessionId session = buckets.firstEntry().getValue().iterator().next();
+            setClosing(session);
+            expired.add(session);
         }
         return expired;
-    }
-
-    private void markExpired(SessionId session) {
-        TrackedSession tracked = sessions.get(session);
-        if (tracked != null) {
-            tracked.closing = true;
-            tracked.bucket = NEVER;
-        }
     }
 
     /// The time at which the next session expires unless it is touched.

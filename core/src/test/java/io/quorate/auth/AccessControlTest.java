@@ -1,5 +1,6 @@
 package io.quorate.auth;
 
+import static io.quorate.auth.AuthSettings.DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -22,51 +23,45 @@ class AccessControlTest {
 
     @Test
     void aZnodeWithoutEntriesIsOpen() {
-        assertThat(AuthSettings.DEFAULT.allows(null, Acl.ADMIN, List.of())).isTrue();
-        assertThat(AuthSettings.DEFAULT.allows(List.of(), Acl.ADMIN, List.of())).isTrue();
+        assertThat(DEFAULT.allows(null, Acl.ADMIN, List.of())).isTrue();
+        assertThat(DEFAULT.allows(List.of(), Acl.ADMIN, List.of())).isTrue();
     }
 
     @Test
     void anyoneMatchesAClientWithoutIdentities() {
-        assertThat(AuthSettings.DEFAULT.allows(Acl.READ_ONLY, Acl.READ, List.of()))
-                .isTrue();
-        assertThat(AuthSettings.DEFAULT.allows(Acl.READ_ONLY, Acl.WRITE, List.of()))
-                .isFalse();
+        assertThat(DEFAULT.allows(Acl.READ_ONLY, Acl.READ, List.of())).isTrue();
+        assertThat(DEFAULT.allows(Acl.READ_ONLY, Acl.WRITE, List.of())).isFalse();
     }
 
     @Test
     void anEntryGrantsItsBitsToItsIdentityOnly() {
         List<Acl> acl = List.of(new Acl(Acl.READ | Acl.WRITE, ALICE), new Acl(Acl.READ, BOB));
 
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.WRITE, List.of(HOME, ALICE)))
-                .isTrue();
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.WRITE, List.of(HOME, BOB)))
-                .isFalse();
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.READ, List.of(HOME, BOB)))
-                .isTrue();
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.READ, List.of(HOME))).isFalse();
+        assertThat(DEFAULT.allows(acl, Acl.WRITE, List.of(HOME, ALICE))).isTrue();
+        assertThat(DEFAULT.allows(acl, Acl.WRITE, List.of(HOME, BOB))).isFalse();
+        assertThat(DEFAULT.allows(acl, Acl.READ, List.of(HOME, BOB))).isTrue();
+        assertThat(DEFAULT.allows(acl, Acl.READ, List.of(HOME))).isFalse();
     }
 
     @Test
     void oneOfSeveralWantedBitsIsEnough() {
         List<Acl> acl = List.of(new Acl(Acl.ADMIN, ALICE));
 
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.READ | Acl.ADMIN, List.of(ALICE)))
-                .isTrue();
+        assertThat(DEFAULT.allows(acl, Acl.READ | Acl.ADMIN, List.of(ALICE))).isTrue();
     }
 
     @Test
     void entriesNeverDeny() {
         List<Acl> acl = List.of(new Acl(0, ALICE), new Acl(Acl.READ, Identity.ANYONE));
 
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.READ, List.of(ALICE))).isTrue();
+        assertThat(DEFAULT.allows(acl, Acl.READ, List.of(ALICE))).isTrue();
     }
 
     @Test
     void superPassesEveryCheck() {
         List<Acl> acl = List.of(new Acl(Acl.READ, BOB));
 
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.ADMIN, List.of(ALICE, Identity.SUPER)))
+        assertThat(DEFAULT.allows(acl, Acl.ADMIN, List.of(ALICE, Identity.SUPER)))
                 .isTrue();
     }
 
@@ -74,14 +69,14 @@ class AccessControlTest {
     void unknownBitsGrantNothing() {
         List<Acl> acl = List.of(new Acl(1 << 5, Identity.ANYONE));
 
-        assertThat(AuthSettings.DEFAULT.allows(acl, 1 << 5, List.of())).isFalse();
+        assertThat(DEFAULT.allows(acl, 1 << 5, List.of())).isFalse();
     }
 
     @Test
     void anEntryOfAnUnknownSchemeMatchesNobody() {
         Identity stranger = new Identity("kerberos", "alice");
 
-        assertThat(AuthSettings.DEFAULT.allows(List.of(new Acl(Acl.ALL, stranger)), Acl.READ, List.of(stranger)))
+        assertThat(DEFAULT.allows(List.of(new Acl(Acl.ALL, stranger)), Acl.READ, List.of(stranger)))
                 .isFalse();
     }
 
@@ -118,7 +113,7 @@ class AccessControlTest {
     void anAddressMatchesItsNetworks(String peer, String network, boolean expected) {
         List<Acl> acl = List.of(new Acl(Acl.READ, new Identity("ip", network)));
 
-        assertThat(AuthSettings.DEFAULT.allows(acl, Acl.READ, List.of(new Identity("ip", peer))))
+        assertThat(DEFAULT.allows(acl, Acl.READ, List.of(new Identity("ip", peer))))
                 .isEqualTo(expected);
     }
 
@@ -160,15 +155,14 @@ class AccessControlTest {
     // ---- the ACL of a request
 
     private static @Nullable List<Acl> resolve(Acl... asked) {
-        return AuthSettings.DEFAULT.resolve(Arrays.asList(asked), List.of(HOME, ALICE, Identity.SUPER, BOB));
+        return DEFAULT.resolve(Arrays.asList(asked), List.of(HOME, ALICE, Identity.SUPER, BOB));
     }
 
     @Test
     void anEmptyOrMissingListIsInvalid() {
-        assertThat(AuthSettings.DEFAULT.resolve(null, List.of(ALICE))).isNull();
-        assertThat(AuthSettings.DEFAULT.resolve(List.of(), List.of(ALICE))).isNull();
-        assertThat(AuthSettings.DEFAULT.resolve(Arrays.asList((Acl) null), List.of(ALICE)))
-                .isNull();
+        assertThat(DEFAULT.resolve(null, List.of(ALICE))).isNull();
+        assertThat(DEFAULT.resolve(List.of(), List.of(ALICE))).isNull();
+        assertThat(DEFAULT.resolve(Arrays.asList((Acl) null), List.of(ALICE))).isNull();
     }
 
     @Test
@@ -189,8 +183,7 @@ class AccessControlTest {
     void authWithoutAnAuthenticatedIdentityIsInvalid() {
         List<Acl> asked = List.of(new Acl(Acl.ALL, new Identity("auth", "")));
 
-        assertThat(AuthSettings.DEFAULT.resolve(asked, List.of(HOME, Identity.SUPER)))
-                .isNull();
+        assertThat(DEFAULT.resolve(asked, List.of(HOME, Identity.SUPER))).isNull();
     }
 
     @ParameterizedTest

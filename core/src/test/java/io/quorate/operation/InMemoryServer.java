@@ -16,6 +16,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Applied;
+import io.quorate.tree.Change;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -37,6 +38,7 @@ final class InMemoryServer {
     final Watches watches = new Watches(1);
     Tree tree = with(SESSION, Tree.initial());
     RecentChanges recent = new RecentChanges(1 << 20, tree.zxid());
+    List<Change> lastChanges = List.of();
     long nowMillis = 1000;
     WriteSettings settings = WriteSettings.DEFAULT;
     FeatureNodes features = FeatureNodes.NONE;
@@ -119,6 +121,7 @@ final class InMemoryServer {
                 TxnCodec.decode(TxnCodec.encode(header, prepare(request), null)).txn();
         Applied applied = tree.apply(header, txn);
         tree = applied.tree();
+        lastChanges = applied.changes();
         recent.add(tree.zxid(), applied.changes());
         return Operations.reply(request, applied.result());
     }
@@ -227,10 +230,6 @@ final class InMemoryServer {
 
     static Request pathOnly(OpCode op, String path) {
         return new Request.PathOnly(op, path);
-    }
-
-    static Request closeSession() {
-        return new Request.Bare(OpCode.CLOSE_SESSION);
     }
 
     static Acl grant(int permissions, Identity identity) {

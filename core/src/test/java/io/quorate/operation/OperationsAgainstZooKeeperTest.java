@@ -1,6 +1,5 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.WriteContext.DEFAULT_MAX_TXN_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -14,11 +13,9 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnHeader;
-import io.quorate.tree.Applied;
 import io.quorate.tree.Change;
+import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
-import io.quorate.watch.Watches;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,7 +37,6 @@ class OperationsAgainstZooKeeperTest {
     private static final String EXTENDED_TYPES = "zookeeper.extendedTypesEnabled";
     private static final int REQUESTS = Boolean.getBoolean("tests.long") ? 4000 : 1500;
     private static final byte[] CREDENTIALS = "alice:secret".getBytes(StandardCharsets.UTF_8);
-    private static final Identity HOME = new Identity("ip", "127.0.0.1");
 
     private static final List<String> PATHS = List.of(
             "/a",
@@ -84,10 +80,8 @@ class OperationsAgainstZooKeeperTest {
             List.of(new Acl(Acl.ALL, new Identity("digest", "nohash"))),
             List.of(new Acl(Acl.ALL, new Identity("nobody", "x"))));
 
-    private final Watches watches = new Watches(1);
-    private final List<Identity> identities = new ArrayList<>(List.of(HOME));
-    private Tree tree = Tree.initial();
-    private WriteSettings writes = WriteSettings.DEFAULT;
+    private final InMemoryServer ours = new InMemoryServer();
+    private final List<Identity> identities = new ArrayList<>(List.of(InMemoryServer.LOCALHOST));
 
     private static LongStream seeds() {
         return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 3 : 1);
@@ -112,16 +106,18 @@ class OperationsAgainstZooKeeperTest {
     }
 
     private void compare(long seed, WriteSettings settings, Path directory) throws Exception {
-        writes = settings;
+        ours.settings = settings;
+        ours.tree = Tree.initial();
+        // ZooKeeper keeps no history for setWatches.
+        ours.recent = new RecentChanges(0, Zxid.ZERO);
         Random random = new Random(seed);
         try (StockServer stock = new StockServer(directory)) {
-            Caller caller = new Caller(stock.session(), 1, "127.0.0.1", identities);
-            apply(caller, new Request.CreateSession(40_000), new ArrayList<>());
             authenticate(stock);
+            ours.inSession(stock.session()).as(identities.toArray(Identity[]::new));
             for (int i = 0; i < REQUESTS; i++) {
                 Request request = request(random);
                 String expected = text(stock.call(request));
-                assertThat(text(answer(caller, request)))
+                assertThat(text(answer(request)))
                         .as("seed %d, request %d: %s", seed, i, request)
                         .isEqualTo(expected);
             }
@@ -137,35 +133,23 @@ class OperationsAgainstZooKeeperTest {
 
     // ---- our side
 
-    private StockServer.Reply answer(Caller caller, Request request) {
-        List<Notification> notifications = new ArrayList<>();
-        OperationResult answer;
-        if (request.op().kind() == OpCode.Kind.WRITE) {
-            answer = apply(caller, request, notifications);
-        } else {
-            answer = Operations.read(request, caller, new ReadContext(tree, watches, AuthSettings.DEFAULT));
-            notifications.addAll(answer.missedEvents());
-        }
-        return new StockServer.Reply(notifications, tree.zxid(), answer.error().code(), answer.response());
+    private StockServer.Reply answer(Request request) {
+        boolean isWrite = request.op().kind() == OpCode.Kind.WRITE;
+        OperationResult answer = isWrite ? ours.write(request) : ours.read(request);
+        List<Notification> notifications = isWrite ? fireWatches() : answer.missedEvents();
+        return new StockServer.Reply(notifications, ours.zxid(), answer.error().code(), answer.response());
     }
 
-    private OperationResult apply(Caller caller, Request request, List<Notification> notifications) {
-        Zxid zxid = tree.zxid().next();
-        Txn txn = Operations.prepare(
-                request,
-                caller,
-                new WriteContext(
-                        tree, 0, AuthSettings.DEFAULT, DEFAULT_MAX_TXN_BYTES, false, writes, WriteWarnings.none()));
-        Applied applied = tree.apply(new TxnHeader(caller.session(), 0, zxid, 0), txn);
-        tree = applied.tree();
-        for (Change change : applied.changes()) {
-            WatchTrigger.fire(change, watches, (_, type, path, acl) -> {
+    private List<Notification> fireWatches() {
+        List<Notification> notifications = new ArrayList<>();
+        for (Change change : ours.lastChanges) {
+            WatchTrigger.fire(change, ours.watches, (_, type, path, acl) -> {
                 if (AuthSettings.DEFAULT.allows(acl, Acl.READ, identities)) {
-                    notifications.add(new Notification(type, path, zxid));
+                    notifications.add(new Notification(type, path, ours.zxid()));
                 }
             });
         }
-        return Operations.reply(request, applied.result());
+        return notifications;
     }
 
     // ---- formatting for comparison
@@ -202,19 +186,7 @@ class OperationsAgainstZooKeeperTest {
     }
 
     private static String text(Stat stat) {
-        return new Stat(
-                        stat.czxid(),
-                        stat.mzxid(),
-                        0,
-                        0,
-                        stat.version(),
-                        stat.cversion(),
-                        stat.aversion(),
-                        stat.ephemeralOwner(),
-                        stat.dataLength(),
-                        stat.numChildren(),
-                        stat.pzxid())
-                .toString();
+        return stat.toString().replaceAll("[cm]time=\\d+", "");
     }
 
     // ---- requests
@@ -310,7 +282,7 @@ class OperationsAgainstZooKeeperTest {
     }
 
     private Request setWatches(Random random) {
-        long seen = Math.max(0, tree.zxid().value() - random.nextInt(50));
+        long seen = Math.max(0, ours.zxid().value() - random.nextInt(50));
         boolean second = random.nextBoolean();
         return new Request.SetWatches(
                 second ? OpCode.SET_WATCHES2 : OpCode.SET_WATCHES,

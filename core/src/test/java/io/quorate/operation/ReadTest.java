@@ -7,6 +7,7 @@ import static io.quorate.operation.InMemoryServer.createRequest;
 import static io.quorate.operation.InMemoryServer.grant;
 import static io.quorate.operation.InMemoryServer.pathOnly;
 import static io.quorate.operation.InMemoryServer.watching;
+import static io.quorate.protocol.Bytes.assertSameFields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -41,9 +42,7 @@ class ReadTest {
     @EnumSource(names = {"EXISTS", "GET_DATA", "GET_CHILDREN", "GET_CHILDREN2"})
     void anEmptyPathIsTheRootAndANullPathIsAnError(OpCode op) {
         OperationResult ofRoot = service.read(new Request.Watchable(op, "/", false));
-        assertThat(service.read(new Request.Watchable(op, "", false)))
-                .usingRecursiveComparison()
-                .isEqualTo(ofRoot);
+        assertSameFields(service.read(new Request.Watchable(op, "", false)), ofRoot);
         service.assertRead(new Request.Watchable(op, null, true), ErrorCode.MARSHALLING_ERROR);
         assertThat(service.watches.count()).isZero();
     }
@@ -104,9 +103,9 @@ class ReadTest {
         var stat = service.znode("/a").stat();
 
         service.assertRead(watching(OpCode.EXISTS, "/a"), new Response.StatOnly(stat));
-        assertThat(service.read(watching(OpCode.GET_DATA, "/a")).response())
-                .usingRecursiveComparison()
-                .isEqualTo(new Response.Data(service.znode("/a").data(), stat));
+        assertSameFields(
+                service.read(watching(OpCode.GET_DATA, "/a")).response(),
+                new Response.Data(service.znode("/a").data(), stat));
         service.assertRead(watching(OpCode.GET_CHILDREN, "/a"), new Response.Names(List.of("b", "c", "d")));
         service.assertRead(
                 watching(OpCode.GET_CHILDREN2, "/a"), new Response.NamesAndStat(List.of("b", "c", "d"), stat));

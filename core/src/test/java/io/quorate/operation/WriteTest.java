@@ -4,11 +4,11 @@ import static io.quorate.operation.InMemoryServer.ALICE;
 import static io.quorate.operation.InMemoryServer.LOCALHOST;
 import static io.quorate.operation.InMemoryServer.SUPER;
 import static io.quorate.operation.InMemoryServer.check;
-import static io.quorate.operation.InMemoryServer.closeSession;
 import static io.quorate.operation.InMemoryServer.createRequest;
 import static io.quorate.operation.InMemoryServer.delete;
 import static io.quorate.operation.InMemoryServer.grant;
 import static io.quorate.operation.InMemoryServer.setData;
+import static io.quorate.protocol.client.Requests.CLOSE_SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -210,9 +210,9 @@ class WriteTest {
                 .create("/stays");
         service.inSession(new SessionId(2)).createEphemeral("/theirs");
 
-        assertThat(service.inSession(new SessionId(1)).prepare(closeSession()))
+        assertThat(service.inSession(new SessionId(1)).prepare(CLOSE_SESSION))
                 .isEqualTo(new Txn.CloseSession(List.of("/a", "/b")));
-        assertThat(service.write(closeSession())).isEqualTo(OperationResult.empty());
+        assertThat(service.write(CLOSE_SESSION)).isEqualTo(OperationResult.empty());
         assertThat(service.tree.find("/a")).isNull();
         assertThat(service.tree.find("/theirs")).isNotNull();
     }
@@ -224,11 +224,11 @@ class WriteTest {
         for (int i = 0; i < 9; i++) {
             service.createEphemeral("/" + i + longName);
         }
-        Txn.CloseSession txn = (Txn.CloseSession) service.prepare(closeSession());
+        Txn.CloseSession txn = (Txn.CloseSession) service.prepare(CLOSE_SESSION);
         assertThat(txn.ephemerals()).hasSize(6);
         assertThat(TxnSize.of(txn)).isLessThanOrEqualTo(WriteContext.DEFAULT_MAX_TXN_BYTES);
 
-        service.execute(closeSession());
+        service.execute(CLOSE_SESSION);
         assertThat(service.tree.ephemeralCount()).isZero();
     }
 

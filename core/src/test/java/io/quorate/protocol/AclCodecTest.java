@@ -1,9 +1,9 @@
 package io.quorate.protocol;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
@@ -46,7 +46,6 @@ class AclCodecTest {
     /// The array of a reader is reused, and may hold the rest of an earlier request.
     @Test
     void bytesBeyondTheRecordDoNotCompleteTheOpenAcl() {
-        assertThatThrownBy(() -> AclCodec.readRequested(new JuteReader(OPEN, 0, OPEN.length - 1)))
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> AclCodec.readRequested(new JuteReader(OPEN, 0, OPEN.length - 1)));
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.protocol;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -63,18 +63,15 @@ class JuteTest {
 
     @Test
     void aLengthBeyondTheEndIsMalformed() {
-        assertThatThrownBy(() -> new JuteReader(hex("7fffffff 00")).readBuffer())
-                .isInstanceOf(MalformedException.class)
+        assertMalformed(() -> new JuteReader(hex("7fffffff 00")).readBuffer())
                 .hasMessage(
                         "buffer at byte 0 declares 2147483647 bytes; expected -1 to 1, the number of remaining bytes");
-        assertThatThrownBy(() -> new JuteReader(hex("fffffffe 00")).readString())
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> new JuteReader(hex("fffffffe 00")).readString());
     }
 
     @Test
     void aCountLargerThanTheRemainingBytesIsMalformed() {
-        assertThatThrownBy(() -> new JuteReader(hex("00000003 0000000000000000")).readCount(4))
-                .isInstanceOf(MalformedException.class)
+        assertMalformed(() -> new JuteReader(hex("00000003 0000000000000000")).readCount(4))
                 .hasMessage("vector at byte 0 declares 3 elements; expected -1 to 2, as 8 bytes are left");
         assertThat(new JuteReader(hex("00000002 0000000000000000")).readCount(4))
                 .isEqualTo(2);
@@ -84,11 +81,9 @@ class JuteTest {
 
     @Test
     void aTruncatedNumberIsMalformed() {
-        assertThatThrownBy(() -> new JuteReader(hex("000000")).readInt())
-                .isInstanceOf(MalformedException.class)
+        assertMalformed(() -> new JuteReader(hex("000000")).readInt())
                 .hasMessage("int at byte 0 needs 4 bytes; only 3 are left");
-        assertThatThrownBy(() -> new JuteReader(hex("00000000000000")).readLong())
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> new JuteReader(hex("00000000000000")).readLong());
     }
 
     @Test
@@ -99,7 +94,7 @@ class JuteTest {
         assertThat(in.peekInt()).isEqualTo(7);
         assertThat(in.readInt()).isEqualTo(7);
         assertThat(in.position()).isEqualTo(4);
-        assertThatThrownBy(in::readByte).isInstanceOf(MalformedException.class);
+        assertMalformed(in::readByte);
     }
 
     @Test

@@ -21,7 +21,6 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionTest {
     private static final Request.Auth ALICE = new Request.Auth(0, "digest", "alice:pw".getBytes(UTF_8));
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 7);
 
     private TestClient connected(long to) {
         TestClient client = ensemble.connectedClient("c", to);

@@ -3,12 +3,11 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// The client's server reports each write once for the audit log, even if the client disconnects before the reply.
 final class AuditReporterTest {
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(17));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 17);
 
     private TestClient begin(long server) {
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);

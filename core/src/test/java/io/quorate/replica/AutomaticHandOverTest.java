@@ -20,8 +20,7 @@ class AutomaticHandOverTest {
         ensemble.peers = PeerLimits.DEFAULT.with(new EpochLimits(3, 100));
         // Heartbeats and pings do not coincide.
         ensemble.failover = new FailoverSettings(5000, 1200);
-        ensemble.begin();
-        TestClient client = ensemble.open(3);
+        TestClient client = ensemble.beginWithClientAt(3);
         ensemble.pass(delayMillis);
         client.createMany(3);
 
@@ -56,8 +55,7 @@ class AutomaticHandOverTest {
     void leaderWithAStalledDiskStaysIf(String condition) {
         ensemble.maxBacklogBytes = 0;
         ensemble.failover = new FailoverSettings(5000, condition.equals("the timeout is 0") ? 0 : 800);
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         ensemble.stuckDisks.add(3L);
         if (condition.equals("all disks stall")) {
             ensemble.stuckDisks.addAll(List.of(1L, 2L));
@@ -77,8 +75,7 @@ class AutomaticHandOverTest {
     @Test
     void leaderHandsOverAfterTenSecondsOfSlowFlushes() {
         ensemble.maxBacklogBytes = 0;
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
 
         writeFor(9500, client, 10, 100);
         assertThat(ensemble.leaderId()).isEqualTo(3);
@@ -100,8 +97,7 @@ class AutomaticHandOverTest {
     @Test
     void leaderStaysIfItsLagIsShortOrSimilarOrInterrupted() {
         ensemble.maxBacklogBytes = 0;
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
 
         writeFor(11_000, client, 5, 20);
         writeFor(11_000, client, 30, 110);

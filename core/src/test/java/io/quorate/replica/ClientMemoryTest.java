@@ -11,7 +11,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +19,7 @@ final class ClientMemoryTest {
     private static final long LIMIT = 256 << 10;
     private static final String LONG_NAME = "x".repeat(1000);
 
-    private final TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
+    private final TestEnsemble ensemble = new TestEnsemble(1, 1);
     private int paths;
 
     @BeforeEach

@@ -7,7 +7,6 @@ import io.quorate.model.OpCode;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// A standalone server that scans for empty containers and expired TTL znodes every second.
@@ -17,7 +16,7 @@ class ContainerCleanerTest {
     /// Long enough for one scan and its deletions.
     private static final int ONE_SCAN = SCAN_INTERVAL_MILLIS + 200;
 
-    private final TestEnsemble alone = new TestEnsemble(1, new Random(1));
+    private final TestEnsemble alone = new TestEnsemble(1, 1);
     private final TestClient client = alone.client("c");
 
     private void serve(int maxPerMinute, long maxNeverUsedMillis) {

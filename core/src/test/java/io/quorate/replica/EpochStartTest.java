@@ -63,8 +63,7 @@ class EpochStartTest {
     void leaderStaysWhileOtherElectorsCanCompleteItsQuorum() {
         ensemble.stuckDisks.add(3L);
         ensemble.startAll();
-        ensemble.settle();
-        ensemble.network.block(3, 1);
+        ensemble.blockAfterDelivery(3, 1);
         ensemble.server(1).post(new Event.LinkLost(new LinkId(-1)));
         ensemble.passUntil(() -> ensemble.explanations(1).contains("round 2"));
 

@@ -12,7 +12,6 @@ import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ class ExtensionsTest {
     private static final Request LIST = new Request.FilteredList(OpCode.FILTERED_LIST, "/", false, 0, false, false);
     private static final Request FLAGS = Requests.getData("/keeper/feature_flags", false);
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(11));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 11);
 
     private void started(long... with) {
         for (long id = 1; id <= 3; id++) {

@@ -18,7 +18,6 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// One follower; the test acts as its leader.
@@ -29,20 +28,21 @@ final class FollowingTest {
 
     private final ScriptedReplica follower = new ScriptedReplica(withObserverMasters(), 1);
     private final List<Effect> effects = follower.effects;
+    private LinkId link = new LinkId(0);
 
     private static TestEnsemble withObserverMasters() {
-        TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
+        TestEnsemble ensemble = new TestEnsemble(3, 1);
         ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
         return ensemble;
     }
 
-    private LinkId follow() {
-        return follow(new Vote(new ServerId(3), Zxid.ZERO, 1, 0));
+    private void follow() {
+        follow(new Vote(new ServerId(3), Zxid.ZERO, 1, 0));
     }
 
-    private LinkId follow(Vote vote) {
+    private void follow(Vote vote) {
         follower.receiveVotes(vote, ServerState.FOLLOWING, 2);
-        return follower.connectToLeader();
+        link = follower.connectToLeader();
     }
 
     private List<PeerMessage> sent() {
@@ -70,9 +70,9 @@ final class FollowingTest {
     /// The follower cannot extract the epoch from such a zxid, so it must not accept, log or acknowledge anything.
     @Test
     void aLeaderWithLongCountersIsNotFollowed() {
-        LinkId link = follow();
+        follow();
         sent();
-        follower.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(7, 0x11000, true, PeerCapabilities.NONE)));
+        receive(new PeerMessage.LeaderInfo(7, 0x11000, true, PeerCapabilities.NONE));
         assertThat(reportsLongCounters()).isTrue();
         assertThat(effects).doesNotHaveAnyElementsOfTypes(Effect.SaveEpochs.class, Effect.SendToPeer.class);
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
@@ -80,16 +80,15 @@ final class FollowingTest {
 
     @Test
     void leaderThatSupportsButDoesNotUseLongCountersIsFollowed() {
-        LinkId link = follow();
+        follow();
         sent();
-        follower.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x11000)));
+        receive(new PeerMessage.LeaderInfo(1, 0x11000));
         assertThat(sent()).containsExactly(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)));
     }
 
-    private LinkId acceptEpoch() {
-        LinkId link = follow();
-        follower.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x10000)));
-        return link;
+    private void acceptEpoch() {
+        follow();
+        receive(new PeerMessage.LeaderInfo(1, 0x10000));
     }
 
     private static LoggedTxn txn(long counter) {
@@ -100,11 +99,10 @@ final class FollowingTest {
     /// Only the unflushed part of a DIFF stays in memory, however long the DIFF is.
     @Test
     void diffIsAppliedWhileItIsReceived() {
-        LinkId link = acceptEpoch();
-        follower.step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.of(1, 9))));
+        acceptEpoch();
+        receive(new PeerMessage.Diff(Zxid.of(1, 9)));
         for (long counter = 1; counter <= 3; counter++) {
-            follower.step(new Event.FromLeader(link, new PeerMessage.Proposal(txn(counter))));
-            follower.step(new Event.FromLeader(link, new PeerMessage.Commit(Zxid.of(1, counter))));
+            receive(new PeerMessage.Proposal(txn(counter)), new PeerMessage.Commit(Zxid.of(1, counter)));
         }
         assertThat(follower.replica.tree().zxid()).isEqualTo(Zxid.ZERO);
         follower.step(new Event.LogFlushed(Zxid.of(1, 2)));
@@ -112,16 +110,17 @@ final class FollowingTest {
         assertThat(follower.status().serving()).isFalse();
     }
 
-    private LinkId followInBroadcast() {
-        LinkId link = acceptEpoch();
-        follower.step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.ZERO)));
-        follower.step(new Event.FromLeader(link, new PeerMessage.NewLeader(START, "")));
-        follower.step(new Event.FromLeader(link, new PeerMessage.UpToDate()));
+    private void followInBroadcast() {
+        acceptEpoch();
+        receive(new PeerMessage.Diff(Zxid.ZERO), new PeerMessage.NewLeader(START, ""), new PeerMessage.UpToDate());
         effects.clear();
-        return link;
     }
 
-    private void receiveTogether(LinkId link, PeerMessage.FromLeader... messages) {
+    private void receive(PeerMessage.FromLeader... messages) {
+        List.of(messages).forEach(message -> follower.step(new Event.FromLeader(link, message)));
+    }
+
+    private void receiveTogether(PeerMessage.FromLeader... messages) {
         Effects fresh = new Effects();
         for (int i = 0; i < messages.length; i++) {
             Event next = i + 1 < messages.length ? new Event.FromLeader(link, messages[i + 1]) : null;
@@ -132,22 +131,21 @@ final class FollowingTest {
 
     @Test
     void commitsOfARunAreAppliedWhicheverPacketEndsIt() {
-        LinkId link = followInBroadcast();
-        receiveTogether(link, new PeerMessage.Proposal(txn(1)), new PeerMessage.Proposal(txn(2)));
+        followInBroadcast();
+        receiveTogether(new PeerMessage.Proposal(txn(1)), new PeerMessage.Proposal(txn(2)));
         follower.step(new Event.LogFlushed(Zxid.of(1, 2)));
         assertThat(sent()).containsExactly(new PeerMessage.Ack(Zxid.of(1, 1)), new PeerMessage.Ack(Zxid.of(1, 2)));
 
-        receiveTogether(link, new PeerMessage.Commit(Zxid.of(1, 1)), new PeerMessage.Proposal(txn(3)));
+        receiveTogether(new PeerMessage.Commit(Zxid.of(1, 1)), new PeerMessage.Proposal(txn(3)));
         assertThat(follower.replica.tree().zxid()).isEqualTo(Zxid.of(1, 1));
-        receiveTogether(link, new PeerMessage.Commit(Zxid.of(1, 2)), new PeerMessage.LeaderPing(Zxid.of(1, 3)));
+        receiveTogether(new PeerMessage.Commit(Zxid.of(1, 2)), new PeerMessage.LeaderPing(Zxid.of(1, 3)));
         assertThat(follower.replica.tree().zxid()).isEqualTo(Zxid.of(1, 2));
     }
 
     @Test
     void packetsAfterAGapInARunAreNeitherLoggedNorAnswered() {
-        LinkId link = followInBroadcast();
+        followInBroadcast();
         receiveTogether(
-                link,
                 new PeerMessage.Proposal(txn(2)),
                 new PeerMessage.Proposal(txn(1)),
                 new PeerMessage.LeaderPing(Zxid.of(1, 2)));
@@ -157,15 +155,15 @@ final class FollowingTest {
 
     @Test
     void bufferOverflowDuringTruncationClosesTheLink() {
-        LinkId link = acceptEpoch();
-        follower.step(new Event.FromLeader(link, new PeerMessage.Trunc(Zxid.ZERO)));
+        acceptEpoch();
+        receive(new PeerMessage.Trunc(Zxid.ZERO));
         LoggedTxn small = txn(1);
         LoggedTxn large = new LoggedTxn(small.header(), small.txn(), null, new byte[4 << 20]);
         for (int i = 0; i < 4; i++) {
-            follower.step(new Event.FromLeader(link, new PeerMessage.Proposal(large)));
+            receive(new PeerMessage.Proposal(large));
         }
         assertThat(follower.status().state()).isEqualTo(ServerState.FOLLOWING);
-        follower.step(new Event.FromLeader(link, new PeerMessage.Inform(large)));
+        receive(new PeerMessage.Inform(large));
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
         assertThat(effects).contains(new Effect.CloseLink(link));
     }
@@ -173,7 +171,7 @@ final class FollowingTest {
     /// Such a leader disconnects servers that do not support 40-bit counters. Its vote reveals that it uses them.
     @Test
     void rejectionBecauseOfLongCountersIsReported() {
-        LinkId link = follow(new Vote(new ServerId(3), new Zxid((6L << 40) + 12), 1, 6));
+        follow(new Vote(new ServerId(3), new Zxid((6L << 40) + 12), 1, 6));
         follower.step(new Event.LinkLost(link));
         assertThat(reportsLongCounters()).isTrue();
     }
@@ -182,18 +180,17 @@ final class FollowingTest {
     /// than the ACK of NEWLEADER.
     @Test
     void pingsAreAnsweredOnlyAfterUpToDate() {
-        LinkId link = follow();
+        follow();
         Event ping = new Event.FromLeader(link, new PeerMessage.LeaderPing(START));
-        follower.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x10000)));
-        follower.step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.ZERO)));
+        receive(new PeerMessage.LeaderInfo(1, 0x10000), new PeerMessage.Diff(Zxid.ZERO));
         sent();
         follower.step(ping);
         assertThat(sent()).isEmpty();
 
-        follower.step(new Event.FromLeader(link, new PeerMessage.NewLeader(START, "")));
+        receive(new PeerMessage.NewLeader(START, ""));
         assertThat(sent()).containsExactly(new PeerMessage.Ack(START));
 
-        follower.step(new Event.FromLeader(link, new PeerMessage.UpToDate()));
+        receive(new PeerMessage.UpToDate());
         sent();
         follower.step(ping);
         assertThat(sent()).hasExactlyElementsOfTypes(PeerMessage.LearnerPing.class);
@@ -203,7 +200,7 @@ final class FollowingTest {
     /// again.
     @Test
     void rejectedFollowerRedialsAndThenDelaysTheNextElection() {
-        LinkId link = follow();
+        follow();
         List<Long> pausesMillis = new ArrayList<>();
         while (true) {
             effects.clear();
@@ -226,7 +223,8 @@ final class FollowingTest {
 
     @Test
     void linkThatBreaksAfterLeaderInfoIsNotRedialed() {
-        follower.step(new Event.LinkLost(acceptEpoch()));
+        acceptEpoch();
+        follower.step(new Event.LinkLost(link));
 
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
     }
@@ -234,7 +232,7 @@ final class FollowingTest {
     /// The session may have moved to another server between the two revalidations.
     @Test
     void reconnectedClientWaitsForItsOwnRevalidation() {
-        LinkId link = followInBroadcast();
+        followInBroadcast();
         ConnectionId first = new ConnectionId(1);
         ConnectionId second = new ConnectionId(2);
         follower.step(resumption(first));
@@ -251,24 +249,24 @@ final class FollowingTest {
     /// Another server created the session, and the client arrives here before the txn does.
     @Test
     void createSessionTxnDoesNotCompleteAResume() {
-        LinkId link = followInBroadcast();
+        followInBroadcast();
         ConnectionId client = new ConnectionId(1);
         follower.step(resumption(client));
         Zxid zxid = START.next();
-        follower.step(new Event.FromLeader(link, new PeerMessage.Proposal(txn(1))));
+        receive(new PeerMessage.Proposal(txn(1)));
         follower.step(new Event.LogFlushed(zxid));
-        follower.step(new Event.FromLeader(link, new PeerMessage.Commit(zxid)));
+        receive(new PeerMessage.Commit(zxid));
         assertThat(follower.replica.tree().sessions().get(SESSION)).isEqualTo(TIMEOUT_MILLIS);
         assertThat(acceptedConnections()).isEmpty();
 
-        follower.step(new Event.FromLeader(link, new PeerMessage.Revalidated(SESSION, true)));
+        receive(new PeerMessage.Revalidated(SESSION, true));
         assertThat(acceptedConnections()).containsExactly(client);
     }
 
     /// The leader answers the observer's revalidation first. By then the client has reconnected to this server.
     @Test
     void observersRevalidationDoesNotCloseANewerConnection() {
-        LinkId link = followInBroadcast();
+        followInBroadcast();
         LinkId observer = new LinkId(100);
         follower.step(new Event.LearnerConnected(observer));
         for (PeerMessage.FromLearner message : List.of(

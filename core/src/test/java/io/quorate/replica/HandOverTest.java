@@ -59,8 +59,7 @@ class HandOverTest {
 
     @Test
     void successorGetsAllProposalsFirst() {
-        ensemble.begin();
-        TestClient client = ensemble.open(3);
+        TestClient client = ensemble.beginWithClientAt(3);
         ensemble.network.block(3, 1);
         client.createMany(3);
         ensemble.settle();
@@ -76,8 +75,7 @@ class HandOverTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void leaderChoosesTheMostUpToDateFollower(long lagging) {
-        ensemble.begin();
-        TestClient client = ensemble.open(3);
+        TestClient client = ensemble.beginWithClientAt(3);
         ensemble.stuckDisks.add(lagging);
         client.create();
         ensemble.settle();
@@ -278,8 +276,7 @@ class HandOverTest {
     @ParameterizedTest
     @ValueSource(strings = {"dies", "misses the packet", "is frozen", "has a stalled disk"})
     void electionFollowsIfTheSuccessor(String fault) {
-        ensemble.begin();
-        TestClient client = ensemble.open(2);
+        TestClient client = ensemble.beginWithClientAt(2);
         ensemble.requestHandOver(3, 1);
         client.create();
 

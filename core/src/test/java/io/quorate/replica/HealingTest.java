@@ -140,8 +140,7 @@ final class HealingTest {
 
     @Test
     void aServerThatWasNeverStartedVotes() {
-        ensemble.start(1, 2);
-        ensemble.passUntilServing(1, 2);
+        ensemble.startUntilServing(1, 2);
         write(1, "/kept");
         ensemble.kill(2);
 

@@ -37,8 +37,7 @@ class HeldObserversTest {
         client.read();
         ensemble.network.block(master(), 4);
         client.create("/committed");
-        ensemble.settle();
-        ensemble.network.block(4, master());
+        ensemble.blockAfterDelivery(4, master());
         client.create("/lost");
 
         ensemble.kill(3);
@@ -95,8 +94,7 @@ class HeldObserversTest {
         begin(true);
         TestClient client = ensemble.open(4);
         ensemble.open(4).create("/first");
-        ensemble.settle();
-        ensemble.network.block(master(), 5);
+        ensemble.blockAfterDelivery(master(), 5);
         client.setData("/");
         String voter = TestConfigs.serverLine(4, Member.Role.PARTICIPANT);
 

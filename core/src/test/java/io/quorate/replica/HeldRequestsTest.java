@@ -25,21 +25,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HeldRequestsTest {
     private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
 
-    private TestClient beginWithClientAt(long server) {
-        ensemble.begin();
-        return ensemble.open(server);
-    }
-
     /// From now on, server 1 misses what the other two commit.
     private void hideCommits() {
-        ensemble.settle();
-        ensemble.network.block(3, 1);
+        ensemble.blockAfterDelivery(3, 1);
     }
 
     /// From now on, the requests of server 1 do not reach the leader.
     private void loseRequests() {
-        ensemble.settle();
-        ensemble.network.block(1, 3);
+        ensemble.blockAfterDelivery(1, 3);
     }
 
     private void replaceLeader() {
@@ -52,7 +45,7 @@ class HeldRequestsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void lostWriteIsSentAgainByAFollowerAndByTheNewLeader(long server) {
-        TestClient client = beginWithClientAt(server);
+        TestClient client = ensemble.beginWithClientAt(server);
         ensemble.network.block(server, 3);
         client.create("/a");
 
@@ -67,7 +60,7 @@ class HeldRequestsTest {
 
     @Test
     void committedWritesAreAnsweredFromTheirTxnsEvenIfTheyFailed() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         hideCommits();
         client.create("/a");
         client.create("/a");
@@ -81,7 +74,7 @@ class HeldRequestsTest {
 
     @Test
     void loggedWriteIsAnsweredOnlyWhenAQuorumHasIt() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         ensemble.kill(2);
         ensemble.stuckDisks.add(3L);
         client.create("/a");
@@ -104,7 +97,7 @@ class HeldRequestsTest {
 
     @Test
     void committedLostAndHeldRequestsStayInOrder() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         hideCommits();
         client.create("/committed");
         loseRequests();
@@ -131,7 +124,7 @@ class HeldRequestsTest {
 
     @Test
     void truncatedTxnsAreNeitherAnsweredNorReported() {
-        TestClient client = beginWithClientAt(3);
+        TestClient client = ensemble.beginWithClientAt(3);
         TestClient leaving = ensemble.open(3);
         client.watchAll();
         client.read();
@@ -152,7 +145,7 @@ class HeldRequestsTest {
 
     @Test
     void writeIsSentAgainWithItsFirstIdentities() {
-        TestClient owner = beginWithClientAt(2);
+        TestClient owner = ensemble.beginWithClientAt(2);
         TestClient client = ensemble.open(1);
         Request login = new Request.Auth(0, "digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
         List<Acl> ownerOnly = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
@@ -175,7 +168,7 @@ class HeldRequestsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void closeSessionIsAnswered(boolean committed) {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         ensemble.network.block(committed ? 3 : 1, committed ? 1 : 3);
         client.send(Requests.CLOSE_SESSION);
 
@@ -187,7 +180,7 @@ class HeldRequestsTest {
 
     @Test
     void requestsOfAClientThatHasLeftAreDropped() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         loseRequests();
         client.create("/lost");
         ensemble.kill(2, 3);
@@ -213,7 +206,7 @@ class HeldRequestsTest {
             public void taken(long bytes) {}
         });
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.NOTHING, reads);
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         client.send(Requests.multiRead(Requests.getData("/", false)));
         client.create("/deferred");
         ensemble.kill(2, 3);
@@ -230,7 +223,7 @@ class HeldRequestsTest {
 
     @Test
     void watchesFireOnceAndBeforeTheRepliesThatShowTheChange() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         TestClient recursive = ensemble.open(1);
         TestClient writer = ensemble.open(2);
         client.watch("/a");
@@ -256,7 +249,7 @@ class HeldRequestsTest {
 
     @Test
     void readBehindAWriteSeesTheStateAfterItAndItsWatchSeesTheRest() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         TestClient other = ensemble.open(2);
         hideCommits();
         client.create("/a");
@@ -273,7 +266,7 @@ class HeldRequestsTest {
 
     @Test
     void syncIsSentAgainAndShowsEarlierWrites() {
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         hideCommits();
         ensemble.open(2).create("/a");
         ensemble.settle();
@@ -290,7 +283,7 @@ class HeldRequestsTest {
     @ValueSource(booleans = {false, true})
     void syncsBetweenCommittedWritesCompleteJustBeforeTheNextWrite(boolean linearizable) {
         ensemble.service = new ServiceSettings(true, linearizable, 0, NewSessions.GLOBAL, false);
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         TestClient other = ensemble.open(2);
         hideCommits();
         List<Integer> reads = new ArrayList<>();
@@ -323,7 +316,7 @@ class HeldRequestsTest {
     @Test
     void localSessionsKeepTheirConnectionsAndWrites() {
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, false);
-        TestClient client = beginWithClientAt(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         // A follower with an empty log would get a snapshot.
         ensemble.open(1).create("/first");
         hideCommits();

@@ -60,8 +60,8 @@ class HeldSchedulesTest {
 
         Schedule(int size, int seed) {
             this.seed = seed;
-            random = new Random(seed * 31L + size);
-            ensemble = new TestEnsemble(size, random);
+            ensemble = new TestEnsemble(size, seed * 31L + size);
+            random = ensemble.random;
             ensemble.failover = new FailoverSettings(5000, 160);
             ensemble.recentTxns = 5 + random.nextInt(40);
             ensemble.diskSlowness = 1 + random.nextInt(10);

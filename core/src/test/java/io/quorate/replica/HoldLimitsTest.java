@@ -21,8 +21,7 @@ class HoldLimitsTest {
 
     @Test
     void nothingIsAnsweredNotEvenAPing() {
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         ensemble.kill(2, 3);
         client.exists("/");
         ensemble.pass(2000);
@@ -87,8 +86,7 @@ class HoldLimitsTest {
     @Test
     void withoutAHoldClientsAreDisconnectedAtOnce() {
         ensemble.failover = new FailoverSettings(0, 800);
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
 
         ensemble.kill(3);
 
@@ -116,8 +114,7 @@ class HoldLimitsTest {
 
     @Test
     void connectRequestsWaitForAQuickElection() {
-        ensemble.begin();
-        TestClient former = ensemble.open(3);
+        TestClient former = ensemble.beginWithClientAt(3);
         ensemble.network.block(1, 3);
         TestClient inFlight = ensemble.open(1);
         TestClient resuming = ensemble.resume(former, 1);
@@ -154,8 +151,7 @@ class HoldLimitsTest {
 
     @Test
     void connectRequestsAreRejectedAfterHalfASecond() {
-        ensemble.begin();
-        TestClient held = ensemble.open(1);
+        TestClient held = ensemble.beginWithClientAt(1);
         ensemble.kill(2, 3);
         TestClient early = ensemble.open(1);
 
@@ -188,8 +184,7 @@ class HoldLimitsTest {
         watching.watch("/a");
         notified.watch("/early");
         notified.create("/early");
-        ensemble.settle();
-        ensemble.network.block(3, 1);
+        ensemble.blockAfterDelivery(3, 1);
         writing.create("/a");
         reading.sync();
         ensemble.settle();
@@ -212,8 +207,7 @@ class HoldLimitsTest {
 
     @Test
     void sessionThatWasClosedMeanwhileGetsNoReply() {
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         ensemble.network.block(3, 1);
         ensemble.resume(client, 2).send(Requests.CLOSE_SESSION);
         ensemble.kill(2, 3);
@@ -254,11 +248,9 @@ class HoldLimitsTest {
         TestClient lost = ensemble.open(1);
         // A follower with an empty log would get a snapshot.
         lost.create("/first");
-        ensemble.settle();
-        ensemble.network.block(3, 1);
+        ensemble.blockAfterDelivery(3, 1);
         upgraded.create("/upgraded", EPHEMERAL);
-        ensemble.settle();
-        ensemble.network.block(1, 3);
+        ensemble.blockAfterDelivery(1, 3);
         lost.create("/lost", EPHEMERAL);
 
         ensemble.kill(3);
@@ -275,8 +267,7 @@ class HoldLimitsTest {
     @Test
     void readOnlyModeEndsTheHold() {
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, true);
-        ensemble.begin();
-        TestClient client = ensemble.open(1);
+        TestClient client = ensemble.beginWithClientAt(1);
         ensemble.kill(2, 3);
         client.exists("/");
 
@@ -337,8 +328,7 @@ class HoldLimitsTest {
         ensemble.network.block(3, 1);
         staying.create("/committed");
         leaving.create("/committed-and-left");
-        ensemble.settle();
-        ensemble.network.block(1, 3);
+        ensemble.blockAfterDelivery(1, 3);
         staying.create("/lost");
         leaving.create("/lost-and-left");
         ensemble.kill(2, 3);
@@ -357,8 +347,7 @@ class HoldLimitsTest {
     void uncommittedEndOfASessionIsNotAudited(int maxHoldMillis) {
         ensemble.failover = new FailoverSettings(maxHoldMillis, 800);
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
-        ensemble.begin();
-        TestClient client = ensemble.open(3);
+        TestClient client = ensemble.beginWithClientAt(3);
         client.create("/lock", EPHEMERAL);
         ensemble.kill(1, 2);
         client.send(Requests.CLOSE_SESSION);

@@ -8,7 +8,6 @@ import io.quorate.operation.ResponseMemory;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class LargeReadThrottleTest {
     private static final Request LISTING = Requests.multiRead(new Request.Watchable(OpCode.GET_CHILDREN, "/", false));
 
-    private final TestEnsemble ensemble = new TestEnsemble(1, new Random(5));
+    private final TestEnsemble ensemble = new TestEnsemble(1, 5);
     private final TestClient client = ensemble.client("c");
     private final TestClient other = ensemble.client("o");
     private boolean memoryAvailable = true;

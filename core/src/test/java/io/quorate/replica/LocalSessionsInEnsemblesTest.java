@@ -16,7 +16,6 @@ import io.quorate.session.LocalSessions;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +26,7 @@ class LocalSessionsInEnsemblesTest {
     private static final long OTHER = 2;
     private static final long LEADER = 3;
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(11));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 11);
 
     private void begin(NewSessions kind) {
         ensemble.service = new ServiceSettings(true, false, 0, kind, false);

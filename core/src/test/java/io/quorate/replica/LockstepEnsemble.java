@@ -9,7 +9,6 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
@@ -37,7 +36,7 @@ final class LockstepEnsemble extends TestEnsemble {
     }
 
     LockstepEnsemble(EnsembleConfig config) {
-        super(config, new Random(1));
+        super(config, 1);
         tickMillis = 2000;
         failover = FailoverSettings.DEFAULT;
     }
@@ -53,6 +52,16 @@ final class LockstepEnsemble extends TestEnsemble {
         startAll();
         passUntil(this::allServe);
         pass(PING_MILLIS);
+    }
+
+    TestClient beginWithClientAt(long server) {
+        begin();
+        return open(server);
+    }
+
+    void startUntilServing(long... ids) {
+        start(ids);
+        passUntilServing(ids);
     }
 
     /// Connects a client whose session timeout does not limit a hold.
@@ -94,6 +103,12 @@ final class LockstepEnsemble extends TestEnsemble {
             network.block(id, other);
             network.block(other, id);
         }
+    }
+
+    /// Delivers the messages in flight, and then blocks one direction.
+    void blockAfterDelivery(long from, long to) {
+        settle();
+        network.block(from, to);
     }
 
     void requestHandOver(long at, long successor) {

@@ -15,7 +15,6 @@ import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ final class MemoryLimitTest {
     private static final int EPHEMERAL = 1;
     private static final int CONTAINER = 4;
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 1);
     private int created;
 
     private TestClient start(long... limits) {
@@ -128,8 +127,8 @@ final class MemoryLimitTest {
 
     private void restart(GuardSettings guards, long... servers) {
         ensemble.guards = guards;
-        LongStream.of(servers).forEach(ensemble::crash);
-        LongStream.of(servers).forEach(ensemble::start);
+        ensemble.crash(servers);
+        ensemble.start(servers);
         ensemble.run(5000);
         ensemble.await(() -> LongStream.of(servers).allMatch(ensemble::serves), 20);
     }
@@ -286,7 +285,7 @@ final class MemoryLimitTest {
 
     @Test
     void aLeaderKeepsOneOldTreeForSnapshotsIfTwoDoNotFit() {
-        TestEnsemble five = new TestEnsemble(5, new Random(1));
+        TestEnsemble five = new TestEnsemble(5, 1);
         five.tickMillis = 2000;
         five.guards = new GuardSettings(false, LIMIT);
         five.peers = PeerLimits.DEFAULT.with(new SyncLimits(true, 10, 100));

@@ -101,8 +101,8 @@ final class MeteredEnsemble {
 
     private void addMeters(int weight, double[] bytes, double[] nanos) {
         for (int i = 0; i < servers.size(); i++) {
-            bytes[i] += (double) (weight * servers.get(i).allocatedBytes());
-            nanos[i] += (double) (weight * servers.get(i).busyNanos());
+            bytes[i] += (double) (weight * servers.get(i).allocatedBytes);
+            nanos[i] += (double) (weight * servers.get(i).busyNanos);
         }
     }
 
@@ -134,14 +134,9 @@ final class MeteredEnsemble {
         for (Connection connection : connections) {
             checkReplies(connection.replies(), IN_FLIGHT * (1 + step.step().watchEvents()));
         }
-        for (MeteredServer server : servers) {
-            Invariant.check(
-                    server.replica
-                            .tree()
-                            .zxid()
-                            .equals(servers.getFirst().replica.tree().zxid()),
-                    "a follower has not applied all txns");
-        }
+        Invariant.check(
+                TestEnsemble.agree(servers, server -> server.replica.tree().zxid()),
+                "a follower has not applied all txns");
     }
 
     private static void checkReplies(JuteWriter replies, int expected) {

@@ -40,8 +40,8 @@ final class MeteredServer {
     private final PacketReader packets = new PacketReader(JuteReader.MAX_BUFFER_BYTES);
     private final JuteWriter log = new JuteWriter();
     private @Nullable Zxid unflushed;
-    private long allocatedBytes;
-    private long busyNanos;
+    long allocatedBytes;
+    long busyNanos;
 
     MeteredServer(Replica replica) {
         this.replica = replica;
@@ -57,14 +57,6 @@ final class MeteredServer {
     void addLink(Link link) {
         links.add(link);
         linksById.put(link.id(), link);
-    }
-
-    long allocatedBytes() {
-        return allocatedBytes;
-    }
-
-    long busyNanos() {
-        return busyNanos;
     }
 
     /// Processes all input as one batch. The txns of a batch are flushed before the next one.

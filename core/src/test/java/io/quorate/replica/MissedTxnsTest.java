@@ -10,14 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// A follower that has missed more txns than the leader's txn cache holds.
 class MissedTxnsTest {
     private static final int MISSED = 40;
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 7);
     private final TestClient client = ensemble.client("c");
     private final List<Effect.SendLog> rounds = new ArrayList<>();
     private long away;

@@ -30,8 +30,7 @@ class MovedSessionsTest {
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     void moveIsCommittedBeforeTheClientLearnsOfIt(long server) {
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         ensemble.stuckDisks.addAll(List.of(1L, 2L));
         TestClient moved = ensemble.resume(former, server);
         assertThat(moved.received).isEmpty();
@@ -50,8 +49,7 @@ class MovedSessionsTest {
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     void connectionOpensAfterItsOwnMoveIsApplied(long server) {
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         ensemble.stuckDisks.add(2L);
         ensemble.stuckDisks.add(3L);
         TestClient moved = ensemble.resume(former, server);
@@ -79,8 +77,7 @@ class MovedSessionsTest {
     /// The others may already have another leader, under which the session has moved.
     @Test
     void leaderWithoutAQuorumDoesNotAcceptItsOwnClientAgain() {
-        ensemble.begin();
-        TestClient former = ensemble.open(3);
+        TestClient former = ensemble.beginWithClientAt(3);
         ensemble.partition(3, 1, 2);
 
         assertThat(ensemble.resume(former, 3).received).isEmpty();
@@ -88,8 +85,7 @@ class MovedSessionsTest {
 
     @Test
     void unknownSessionNeedsNoTxn() {
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         former.send(Requests.CLOSE_SESSION);
         ensemble.settle();
 
@@ -109,8 +105,7 @@ class MovedSessionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oldWriteIsNotSentToTheNextLeader(boolean missesTheMove) {
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         ensemble.network.block(1, 3);
         if (missesTheMove) {
             ensemble.network.block(3, 1);
@@ -182,8 +177,7 @@ class MovedSessionsTest {
     @Test
     void txnOfTheNewConnectionDoesNotAnswerAnOldRequestWithTheSameXid() {
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         ensemble.partition(1, 3);
         former.create("/old");
         former.create("/older");
@@ -201,8 +195,7 @@ class MovedSessionsTest {
     /// The old server resumes before it has applied the move.
     @Test
     void leaderRejectsAnOldWriteAfterAMoveInItsOwnEpoch() {
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         ensemble.network.block(1, 3);
         former.create("/old");
         ensemble.resume(former, 2);
@@ -216,8 +209,7 @@ class MovedSessionsTest {
 
     @Test
     void leaderThatHandsOverLeavesTheMoveToItsSuccessor() {
-        ensemble.begin();
-        TestClient former = ensemble.open(1);
+        TestClient former = ensemble.beginWithClientAt(1);
         ensemble.network.block(3, 2);
         ensemble.requestHandOver(3, 2);
         TestClient moved = ensemble.resume(former, 3);

@@ -14,7 +14,6 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member.Role;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.Objects;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Ensembles in which observers connect to followers.
@@ -22,7 +21,7 @@ class ObserverMastersTest {
     private static final EnsembleConfig THREE_VOTERS = TestConfigs.withObservers(3, 2);
     private static final EnsembleConfig TWO_VOTERS = with(with(participants(2), 4, Role.OBSERVER), 5, Role.OBSERVER);
 
-    private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private TestEnsemble ensemble = new TestEnsemble(3, 7);
 
     @Test
     void observersConnectToFollowersNotToTheLeader() {
@@ -65,9 +64,7 @@ class ObserverMastersTest {
             begin(THREE_VOTERS, seed);
             long first = masterOf(4);
             ensemble.crash(first);
-            assertThat(ensemble.runUntil(() -> ensemble.serves(4) && masterOf(4) != first && ensemble.serves(5), 30))
-                    .as("seed %d:\n%s", seed, String.join("\n", ensemble.trace))
-                    .isTrue();
+            ensemble.await(() -> ensemble.serves(4) && masterOf(4) != first && ensemble.serves(5), 30);
             TestClient client = ensemble.connectedClient("c", 4);
             ensemble.createMany(client, 1);
         }
@@ -140,10 +137,7 @@ class ObserverMastersTest {
             }
             client.create();
             int sync = client.sync();
-            assertThat(ensemble.runUntil(
-                            () -> client.inFlight() == 0 && client.replyTo(sync).isPresent(), 5))
-                    .as("seed %d:\n%s", seed, String.join("\n", ensemble.trace))
-                    .isTrue();
+            ensemble.await(() -> client.inFlight() == 0 && client.replyTo(sync).isPresent(), 5);
         }
     }
 
@@ -176,7 +170,7 @@ class ObserverMastersTest {
     }
 
     private void begin(EnsembleConfig config, int seed, int recentTxns, NewSessions kind) {
-        ensemble = new TestEnsemble(config, new Random(seed));
+        ensemble = new TestEnsemble(config, seed);
         ensemble.recentTxns = recentTxns;
         ensemble.service = new ServiceSettings(true, false, 0, kind, false);
         ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));

@@ -10,13 +10,12 @@ import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
 import io.quorate.zab.quorum.TestConfigs;
-import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// Ensembles with observers, groups and weights.
 class ObserversTest {
-    private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private TestEnsemble ensemble = new TestEnsemble(3, 7);
 
     @Test
     void observersServeClientsAndDoNotVote() {
@@ -45,7 +44,7 @@ class ObserversTest {
     @Test
     void restartedObserverCatchesUp() {
         for (int recent : new int[] {1, 500}) {
-            ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), new Random(11));
+            ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), 11);
             ensemble.recentTxns = recent;
             ensemble.startServing();
             ensemble.crash(4);
@@ -90,9 +89,7 @@ class ObserversTest {
                 group.3=7:8:9
                 """));
         // Two servers in each of two groups form a quorum, although they are only four of nine.
-        for (long down : new long[] {3, 6, 7, 8, 9}) {
-            ensemble.crash(down);
-        }
+        ensemble.crash(3, 6, 7, 8, 9);
         ensemble.await(() -> ensemble.leads(5), 60);
         TestClient client = ensemble.connectedClient("c", 5);
         ensemble.createMany(client, 1);
@@ -116,7 +113,7 @@ class ObserversTest {
     }
 
     private void begin(EnsembleConfig config) {
-        ensemble = new TestEnsemble(config, new Random(11));
+        ensemble = new TestEnsemble(config, 11);
         ensemble.startServing();
     }
 }

@@ -6,12 +6,11 @@ import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.peer.ServerState;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Two servers and an oracle that may permit one of them to continue alone.
 class OracleTest {
-    private TestEnsemble ensemble = new TestEnsemble(2, new Random(5));
+    private TestEnsemble ensemble = new TestEnsemble(2, 5);
 
     @Test
     void leaderContinuesAloneIfPermitted() {
@@ -62,7 +61,7 @@ class OracleTest {
     @Test
     void permissionEndsIfRevokedOrNotRenewed() {
         for (Map<Long, Boolean> later : List.of(Map.of(1L, false, 2L, false), Map.<Long, Boolean>of())) {
-            ensemble = new TestEnsemble(2, new Random(5));
+            ensemble = new TestEnsemble(2, 5);
             permit(false, true);
             ensemble.startServing();
             ensemble.crash(1);
@@ -109,7 +108,7 @@ class OracleTest {
 
     @Test
     void ensembleOfThreeIgnoresTheOracle() {
-        ensemble = new TestEnsemble(3, new Random(5));
+        ensemble = new TestEnsemble(3, 5);
         permit(true, true, true);
         ensemble.startServing();
         ensemble.crash(1, 2);

@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The leader's limits on concurrent synchronizations, and its timeouts for learners.
 class PeerLimitsTest {
-    private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private TestEnsemble ensemble = new TestEnsemble(3, 7);
 
     @Test
     void snapshotsOnlySendsEveryLearnerASnapshot() {
@@ -46,7 +45,7 @@ class PeerLimitsTest {
 
     @Test
     void observersAreThrottledButVotersAreNot() {
-        ensemble = new TestEnsemble(TestConfigs.withObservers(3, 3), new Random(7));
+        ensemble = new TestEnsemble(TestConfigs.withObservers(3, 3), 7);
         ensemble.peers = with(-1, new SyncLimits(true, 1, 100, 8 << 20, 1));
         Stream.of(1L, 2L, 3L).forEach(ensemble::start);
         ensemble.await(() -> ensemble.leader() != null, 20);
@@ -68,7 +67,7 @@ class PeerLimitsTest {
     @Test
     void leaderDoesNotWaitForAVoterThatIsLookingAgain() {
         for (int waitMillis : new int[] {-1, 100}) {
-            ensemble = new TestEnsemble(2, new Random(7));
+            ensemble = new TestEnsemble(2, 7);
             ensemble.peers = with(waitMillis, SyncLimits.DEFAULT);
             ensemble.startAll();
             ensemble.await(() -> ensemble.status(2).state() == ServerState.LEADING, 20);

@@ -13,7 +13,6 @@ import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// No txn is proposed that exceeds the size limit of any server. A server that reports no limit stands in for
@@ -30,7 +29,7 @@ class PeerTxnLimitsTest {
 
     private static final TxnLimits ZOOKEEPER = new TxnLimits(LARGE, 0, LARGE);
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 7);
 
     private void start(TxnLimits... limits) {
         for (int i = 0; i < limits.length; i++) {

@@ -15,7 +15,6 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ServerState;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,7 +24,7 @@ class ReadOnlyTest {
     private static final long SURVIVOR = 1;
     private static final int GRACE_MILLIS = 2000;
 
-    private final TestEnsemble ensemble = new TestEnsemble(3, new Random(13));
+    private final TestEnsemble ensemble = new TestEnsemble(3, 13);
     private Zxid written = Zxid.ZERO;
 
     private void begin(NewSessions kind, boolean readOnlyMode) {

@@ -24,7 +24,6 @@ import io.quorate.zab.quorum.MembershipChange;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ class ReconfigurationTest {
     private TestEnsemble ensemble = reconfigurable(3, 7);
 
     private static TestEnsemble reconfigurable(int size, long seed) {
-        TestEnsemble ensemble = new TestEnsemble(size, new Random(seed));
+        TestEnsemble ensemble = new TestEnsemble(size, seed);
         ensemble.enableReconfig();
         return ensemble;
     }
@@ -108,8 +107,7 @@ class ReconfigurationTest {
 
     @Test
     void growsFromOneToFiveAndShrinksToThree() {
-        ensemble = reconfigurable(1, 3);
-        ensemble.startServing();
+        begin(1, 3);
         EnsembleConfig config = ensemble.config;
         for (long id = 2; id <= 5; id++) {
             config = with(config, id, Role.PARTICIPANT);
@@ -154,8 +152,7 @@ class ReconfigurationTest {
         ensemble.startServing();
         assertThat(error(1, null, null, two, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(error(1, "server.1=a:1:2|b:1:2;3", null, null, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        ensemble = reconfigurable(3, 7);
-        ensemble.startServing();
+        begin(3, 7);
         assertThat(error(1, null, null, two, -1)).isEqualTo(ErrorCode.OK);
     }
 
@@ -252,8 +249,7 @@ class ReconfigurationTest {
     @Test
     void interruptedReconfigIsCommittedOrDiscarded() {
         for (int seed = 1; seed <= 30; seed++) {
-            ensemble = reconfigurable(3, seed);
-            ensemble.startServing();
+            begin(3, seed);
             startNonVoter(4);
             TestClient client = connected(3);
             client.send(new Request.Reconfig(serverLine(4, Role.PARTICIPANT), null, null, -1));
@@ -273,8 +269,7 @@ class ReconfigurationTest {
     @Test
     void joiningVoterHelpsToElectTheLeader() {
         for (int seed = 1; seed <= 20; seed++) {
-            ensemble = reconfigurable(1, seed);
-            ensemble.startServing();
+            begin(1, seed);
             startNonVoter(4);
             TestClient client = connected(1);
             ensemble.isolate(4);
@@ -294,8 +289,7 @@ class ReconfigurationTest {
     @Test
     void txnsThatTheOnlyVoterLacksAreDiscarded() {
         for (int seed = 1; seed <= 20; seed++) {
-            ensemble = reconfigurable(1, seed);
-            ensemble.startServing();
+            begin(1, seed);
             startNonVoter(4);
             TestClient client = connected(1);
             ensemble.stuckDisks.add(4L);
@@ -318,8 +312,7 @@ class ReconfigurationTest {
     /// outdated server sends it that old configuration. Its own history contains a newer one.
     @Test
     void outdatedConfigurationDoesNotLetAServerLeadAlone() {
-        ensemble = reconfigurable(1, 5);
-        ensemble.startServing();
+        begin(1, 5);
         startNonVoter(2);
         reconfig(1, serverLine(2, Role.PARTICIPANT), null);
         reconfig(1, null, "1");
@@ -404,8 +397,7 @@ class ReconfigurationTest {
 
     private void doesNotLeadForLongAfter(Request.Reconfig change) {
         for (int seed = 1; seed <= 30; seed++) {
-            ensemble = reconfigurable(3, seed);
-            ensemble.startServing();
+            begin(3, seed);
             TestClient client = connected(3);
             // Without acknowledgements, the change cannot be committed before the crash.
             ensemble.network.mute.addAll(List.of(1L, 2L));
@@ -416,15 +408,18 @@ class ReconfigurationTest {
             ensemble.startAll();
             settle(1, 2);
             create(1, "/later");
-            assertThat(ensemble.runUntil(() -> ensemble.leads(1) || ensemble.leads(2), 30))
-                    .as("seed %d: %s", seed, String.join("\n", ensemble.trace))
-                    .isTrue();
+            ensemble.await(() -> ensemble.leads(1) || ensemble.leads(2), 30);
         }
     }
 
     /// Waits for a leader, whether or not server 4 has become a member.
     private void awaitLeaderAndFollowers() {
         ensemble.await(() -> ensemble.leader() != null && ensemble.serves(1) && ensemble.serves(2), 60);
+    }
+
+    private void begin(int size, long seed) {
+        ensemble = reconfigurable(size, seed);
+        ensemble.startServing();
     }
 
     private void settle(long... ids) {

@@ -12,12 +12,7 @@ import org.junit.jupiter.api.Test;
 /// A client of server 1 is held while that server follows several leaders, or its leader, server 3, twice.
 class RepeatedHoldsTest {
     private final LockstepEnsemble ensemble = new LockstepEnsemble(3);
-    private final TestClient client = begin();
-
-    private TestClient begin() {
-        ensemble.begin();
-        return ensemble.open(1);
-    }
+    private final TestClient client = ensemble.beginWithClientAt(1);
 
     @Test
     void holdOutlastsALeaderThatFailsDuringSynchronization() {
@@ -25,8 +20,7 @@ class RepeatedHoldsTest {
         client.read();
         ensemble.network.block(3, 1);
         client.create("/a");
-        ensemble.settle();
-        ensemble.network.block(1, 3);
+        ensemble.blockAfterDelivery(1, 3);
         client.create("/b");
         ensemble.crash(3);
         ensemble.servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(3))));
@@ -97,8 +91,7 @@ class RepeatedHoldsTest {
         ensemble.stuckDisks.addAll(List.of(2L, 3L));
         ensemble.network.block(3, 1);
         client.create("/proposed");
-        ensemble.settle();
-        ensemble.network.block(1, 3);
+        ensemble.blockAfterDelivery(1, 3);
         client.create("/lost");
         ensemble.server(1).post(new Event.LinkLost(new LinkId(-1)));
         ensemble.heal();

@@ -16,7 +16,6 @@ import io.quorate.protocol.peer.ServerState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Basic scenarios, with whole ensembles in one thread.
 class ReplicaTest {
-    private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
+    private TestEnsemble ensemble = new TestEnsemble(3, 7);
 
     @BeforeEach
     void start() {
@@ -39,7 +38,7 @@ class ReplicaTest {
 
     @Test
     void standaloneServerServes() {
-        TestEnsemble alone = new TestEnsemble(1, new Random(1));
+        TestEnsemble alone = new TestEnsemble(1, 1);
         alone.startServing();
         assertThat(alone.status(1).zxid()).isEqualTo(Zxid.ZERO);
     }
@@ -64,7 +63,7 @@ class ReplicaTest {
     @Test
     void writeAfterASyncDoesNotOvertakeIt() {
         for (int seed = 0; seed < 60; seed++) {
-            ensemble = new TestEnsemble(seed % 3 == 0 ? 1 : 3, new Random(seed));
+            ensemble = new TestEnsemble(seed % 3 == 0 ? 1 : 3, seed);
             ensemble.startServing();
             TestClient client = ensemble.connectedClient("c", seed % 3 == 2 ? 1 : ensemble.servers.size());
             List<Integer> asked = new ArrayList<>();
@@ -312,7 +311,7 @@ class ReplicaTest {
     /// As with the data directory of a server that did not record its start time.
     @Test
     void newSessionIdsSkipThoseOfLiveSessions() {
-        TestEnsemble alone = new TestEnsemble(1, new Random(1));
+        TestEnsemble alone = new TestEnsemble(1, 1);
         long began = alone.nowMillis();
         alone.startServing();
         SessionId first = alone.connectedClient("first", 1).session;
@@ -327,7 +326,7 @@ class ReplicaTest {
     @Test
     void leaderRemembersTheAcceptedEpochThatMadeItStepDown() {
         for (int seed = 0; seed < 50; seed++) {
-            TestEnsemble one = new TestEnsemble(3, new Random(seed));
+            TestEnsemble one = new TestEnsemble(3, seed);
             one.startServing();
             long leader = one.leaderId();
             long follower = leader == 1 ? 2 : 1;
@@ -336,9 +335,7 @@ class ReplicaTest {
             one.server(follower).disk.submit(new Effect.SaveEpochs(1_000, 0));
             Event _ = one.server(follower).disk.executeNext(1);
             one.start(follower);
-            assertThat(one.runUntil(() -> one.allServe() && one.leaders.containsKey(1_001L), 20))
-                    .as("seed %s:\n%s", seed, String.join("\n", one.trace))
-                    .isTrue();
+            one.await(() -> one.allServe() && one.leaders.containsKey(1_001L), 20);
             assertThat(one.leaders).as("seed %s", seed).hasSize(established + 1);
         }
     }

@@ -14,7 +14,6 @@ import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,13 +22,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestorationTest {
     private static final int EPHEMERAL = 1;
 
-    private TestEnsemble ensemble = new TestEnsemble(1, new Random(3));
+    private TestEnsemble ensemble = new TestEnsemble(1, 3);
 
     /// Connects and waits until the session is accepted or reported as expired.
     private void connect(TestClient client, long to) {
         int received = client.received.size();
         client.connect(ensemble.server(to));
         ensemble.await(() -> client.received.size() > received, 5);
+    }
+
+    private TestClient startThreeAndCreate(String path) {
+        ensemble = new TestEnsemble(3, 5);
+        ensemble.startServing();
+        TestClient writer = ensemble.connectedClient("writer", 1);
+        ensemble.create(writer, path, 0);
+        return writer;
     }
 
     private void restore(long server, Tree tree) {
@@ -117,10 +124,7 @@ class RestorationTest {
 
     @Test
     void aLeaderBringsTheWholeEnsembleToTheRestoredState() {
-        ensemble = new TestEnsemble(3, new Random(5));
-        ensemble.startServing();
-        TestClient writer = ensemble.connectedClient("writer", 1);
-        ensemble.create(writer, "/kept", 0);
+        TestClient writer = startThreeAndCreate("/kept");
         long leader = ensemble.leaderId();
         Tree before = ensemble.tree(leader);
         ensemble.create(writer, "/lost", 0);
@@ -139,7 +143,7 @@ class RestorationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void zxidsContinueAfterThoseOfALaterEpochInTheSnapshot(boolean allCrash) {
-        ensemble = new TestEnsemble(3, new Random(5));
+        ensemble = new TestEnsemble(3, 5);
         ensemble.startServing();
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         Zxid newest = Zxid.of(9, 1);
@@ -168,10 +172,7 @@ class RestorationTest {
     /// zxid is of a later epoch than the followers' history.
     @Test
     void failedRestoreDoesNotReappear() {
-        ensemble = new TestEnsemble(3, new Random(5));
-        ensemble.startServing();
-        TestClient writer = ensemble.connectedClient("writer", 1);
-        ensemble.create(writer, "/kept", 0);
+        TestClient writer = startThreeAndCreate("/kept");
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         assertThat(leader.id.value()).isNotEqualTo(1);
         leader.post(new Event.RestoreRequested(Tree.initial().withZxid(Zxid.of(9, 1))));
@@ -192,10 +193,7 @@ class RestorationTest {
 
     @Test
     void followerRejectsARestore() {
-        ensemble = new TestEnsemble(3, new Random(5));
-        ensemble.startServing();
-        TestClient writer = ensemble.connectedClient("writer", 1);
-        ensemble.create(writer, "/kept", 0);
+        TestClient writer = startThreeAndCreate("/kept");
         long leader = ensemble.leaderId();
         restore(leader == 1 ? 2 : 1, Tree.initial());
         ensemble.run(500);

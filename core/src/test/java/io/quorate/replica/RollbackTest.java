@@ -89,8 +89,7 @@ final class RollbackTest {
     void aCopyFromBeforeARestartElectsNoLeader() {
         ensemble.kill(2);
         Runnable restore = disk(2).copy();
-        ensemble.start(2);
-        ensemble.passUntilServing(2);
+        ensemble.startUntilServing(2);
         ensemble.pass(ANNOUNCED_MILLIS);
         loseAWriteOnServer2(restore);
 
@@ -115,8 +114,7 @@ final class RollbackTest {
     void theWaitDoesNotDelayALeaderThatReturnsAtOnce() {
         ensemble.kill(2);
         Runnable restore = disk(2).copy();
-        ensemble.start(2);
-        ensemble.passUntilServing(2);
+        ensemble.startUntilServing(2);
         ensemble.pass(ANNOUNCED_MILLIS);
         loseAWriteOnServer2(restore);
         ensemble.pass(300);
@@ -178,15 +176,13 @@ final class RollbackTest {
         write(3, "/earlier");
         Runnable restore = disk(2).copy();
         ensemble.kill(1, 2, 3);
-        ensemble.start(2, 3);
-        ensemble.passUntilServing(2, 3);
+        ensemble.startUntilServing(2, 3);
         write(3, "/kept");
         ensemble.kill(2, 3);
         restore.run();
         // The epoch gets a second leader.
         ensemble.leaders.clear();
-        ensemble.start(1, 2);
-        ensemble.passUntilServing(1, 2);
+        ensemble.startUntilServing(1, 2);
         write(1, "/later");
         write(1, "/last");
         assertThat(ensemble.status(1).epoch()).isEqualTo(disk(3).last().epoch());
@@ -259,8 +255,7 @@ final class RollbackTest {
     @Test
     void anEnsembleMayStartOnCopiesOfOneServersDirectory() {
         ensemble.kill(2);
-        ensemble.start(2);
-        ensemble.passUntilServing(2);
+        ensemble.startUntilServing(2);
         write(3, "/before");
         ensemble.kill(1, 2, 3);
         disk(2).roster = disk(1).roster;

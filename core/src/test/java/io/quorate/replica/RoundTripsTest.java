@@ -6,7 +6,6 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import io.quorate.zab.quorum.TestConfigs;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RoundTripsTest {
     /// The last server is an observer, and the one before it leads.
     private static TestEnsemble connect(int voters, int server) {
-        var ensemble = new TestEnsemble(TestConfigs.withObservers(voters, 1), new Random(1));
+        var ensemble = new TestEnsemble(TestConfigs.withObservers(voters, 1), 1);
         ensemble.startServing();
         ensemble.run(1000);
         ensemble.connectedClient("a", server);

@@ -7,7 +7,6 @@ import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -25,7 +24,7 @@ final class ScenarioCommands {
 
     private final Map<String, TestClient> clients = new TreeMap<>();
     private final ScenarioTranscript transcript = new ScenarioTranscript();
-    private TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
+    private TestEnsemble ensemble = new TestEnsemble(1, 1);
 
     /// Runs one command and returns its output.
     List<String> run(String line) {
@@ -66,7 +65,7 @@ final class ScenarioCommands {
         int voters = Integer.parseInt(arguments.getFirst());
         int observers = arguments.contains("with-observer") ? 1 : 0;
         clients.clear();
-        ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), new Random(1));
+        ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), 1);
         ensemble.onEvent = transcript::onEvent;
         ensemble.onEffect = transcript::onEffect;
         for (String option : arguments.subList(1, arguments.size())) {

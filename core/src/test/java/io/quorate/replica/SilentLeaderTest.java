@@ -235,8 +235,7 @@ class SilentLeaderTest {
     /// Back-pressure from a blocked disk stops the reading of links.
     @Test
     void timeWithABlockedDiskDoesNotCount() {
-        ensemble.begin();
-        TestClient client = ensemble.open(3);
+        TestClient client = ensemble.beginWithClientAt(3);
         ensemble.stuckDisks.addAll(List.of(1L, 2L, 3L));
         client.create();
         ensemble.settle();
@@ -332,8 +331,7 @@ class SilentLeaderTest {
         ensemble.kill(2);
         assertThat(List.of(inSync(1), inSync(3), inSync(4))).containsOnly(List.of(1L, 3L));
 
-        ensemble.start(2);
-        ensemble.passUntilServing(2);
+        ensemble.startUntilServing(2);
         assertThat(List.of(inSync(1), inSync(2))).containsOnly(List.of(1L, 2L, 3L));
     }
 

@@ -11,7 +11,6 @@ import io.quorate.replica.leader.Learner;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Timeouts limit inactivity, not the duration of a transfer. The test acts as the peers of one server.
@@ -24,7 +23,7 @@ final class SlowTransfersTest {
     private ScriptedReplica server = started(3, 1);
 
     private static ScriptedReplica started(int size, long id) {
-        return new ScriptedReplica(new TestEnsemble(size, new Random(1)), id);
+        return new ScriptedReplica(new TestEnsemble(size, 1), id);
     }
 
     private static Vote voteFor(long id) {

@@ -7,14 +7,13 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Three voters, and the observer 4 with the heap for a limit of 100,000 bytes.
 final class SmallObserverTest {
     private static final long LIMIT = 100_000;
 
-    private final TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), new Random(1));
+    private final TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), 1);
 
     private TestClient start(GuardSettings voters, GuardSettings observer) {
         ensemble.guards = voters;

@@ -13,7 +13,6 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.Objects;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +25,7 @@ final class StalledDiskTest {
     /// The time that the write needs to reach the server.
     private static final int SLACK_MILLIS = 20;
 
-    private TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
+    private TestEnsemble ensemble = new TestEnsemble(3, 1);
     private TestClient client = ensemble.client("c");
 
     /// As in ZooKeeper. Server 3 leads, and 4 observes.
@@ -107,7 +106,7 @@ final class StalledDiskTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void aLeaderFarBehindGivesUpAndStaysOutOfElectionsUntilItsDiskIsBack(int seed) {
-        ensemble = new TestEnsemble(3, new Random(seed));
+        ensemble = new TestEnsemble(3, seed);
         ensemble.maxBacklogBytes = 0;
         startWithClientAt(1);
         long leader = ensemble.leaderId();
@@ -142,7 +141,7 @@ final class StalledDiskTest {
     @ParameterizedTest
     @CsvSource({"2, 1000000", "4, 0"})
     void aFollowerStopsServingAndSoDoesAnObserverFarBehind(long learner, long maxBacklogBytes) {
-        ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), new Random(1));
+        ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), 1);
         ensemble.maxBacklogBytes = maxBacklogBytes;
         startWithClientAt(1);
         long epoch = ensemble.status(1).epoch();
@@ -156,7 +155,7 @@ final class StalledDiskTest {
 
     @Test
     void aStandaloneServerReportsTheStallAndGoesOnAnsweringReads() {
-        ensemble = new TestEnsemble(1, new Random(1));
+        ensemble = new TestEnsemble(1, 1);
         startWithClientAt(1);
         TestClient reader = ensemble.connectedClient("reader", 1);
 
@@ -174,7 +173,7 @@ final class StalledDiskTest {
     /// Back-pressure would soon keep the pings from it, and it would expire the sessions.
     @Test
     void aStandaloneServerWithABacklogStopsServingAndKeepsItsSessions() {
-        ensemble = new TestEnsemble(1, new Random(1));
+        ensemble = new TestEnsemble(1, 1);
         ensemble.maxBacklogBytes = 100_000;
         startWithClientAt(1);
 
@@ -226,7 +225,7 @@ final class StalledDiskTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aSlowInstallationIsNotAStallWhileItMakesProgress(int servers) {
-        ensemble = new TestEnsemble(servers, new Random(1));
+        ensemble = new TestEnsemble(servers, 1);
         startWithClientAt(1);
         TestEnsemble.Server leader = ensemble.server(ensemble.leaderId());
 
@@ -250,7 +249,7 @@ final class StalledDiskTest {
     /// After a pause, the tick arrives before the disk's completion.
     @Test
     void aPauseOfTheProcessIsNotAStall() {
-        ensemble = new TestEnsemble(1, new Random(1));
+        ensemble = new TestEnsemble(1, 1);
         startWithClientAt(1);
 
         client.create();

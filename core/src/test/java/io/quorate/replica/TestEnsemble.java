@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,7 +28,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,15 +133,17 @@ class TestEnsemble extends TestSettings {
     final Set<Long> stuckDisks = new TreeSet<>();
 
     private final List<Reported<Effect.Report>> reports = new ArrayList<>();
-    private final RandomGenerator random;
+    private final long seed;
+    final Random random;
     private long nowNanos = 1_000_000_000L;
 
-    TestEnsemble(int size, RandomGenerator random) {
-        this(TestConfigs.participants(size), random);
+    TestEnsemble(int size, long seed) {
+        this(TestConfigs.participants(size), seed);
     }
 
-    TestEnsemble(EnsembleConfig config, RandomGenerator random) {
-        this.random = random;
+    TestEnsemble(EnsembleConfig config, long seed) {
+        this.seed = seed;
+        this.random = new Random(seed);
         this.config = config;
         config.members().keySet().forEach(server -> servers.put(server.value(), new Server(server.value())));
     }
@@ -207,12 +209,9 @@ class TestEnsemble extends TestSettings {
     /// Whether all servers have applied and logged the same txns.
     boolean haveSameState() {
         Set<Long> ids = servers.keySet();
-        return agree(
-                        ids,
-                        id -> List.of(
-                                tree(id).zxid(),
-                                tree(id).digest(),
-                                server(id).disk.last()))
+        return agree(ids, id -> tree(id).zxid())
+                && agree(ids, id -> tree(id).digest())
+                && agree(ids, id -> server(id).disk.last())
                 && agree(ids, id -> treeOnDisk(id).digest());
     }
 
@@ -221,7 +220,7 @@ class TestEnsemble extends TestSettings {
     }
 
     String traceTail() {
-        return String.join("\n", trace.subList(Math.max(0, trace.size() - 200), trace.size()));
+        return "seed " + seed + ":\n" + String.join("\n", trace.subList(Math.max(0, trace.size() - 200), trace.size()));
     }
 
     <T extends Effect.Report> List<Reported<T>> reports(Class<T> type) {

@@ -25,7 +25,7 @@ class WholeStepsTest {
 
     @Test
     void standaloneServerAnswersSyncsAndLinearizableReadsInTheSameStep() {
-        TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
+        TestEnsemble ensemble = new TestEnsemble(1, 1);
         ensemble.service = linearizable(NewSessions.GLOBAL);
         ensemble.startServing();
         TestClient client = ensemble.connectedClient("c", 1);
@@ -44,8 +44,8 @@ class WholeStepsTest {
     @CsvSource({"1, 0, GLOBAL", "1, 0, UPGRADABLE", "3, 0, GLOBAL", "3, 0, UPGRADABLE", "3, 2, GLOBAL"})
     void aStepLeavesNothingToTheNext(int voters, int observers, NewSessions sessions) {
         for (int seed = 0; seed < SEEDS; seed++) {
-            Random random = new Random(seed);
-            TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), random);
+            TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), seed);
+            Random random = ensemble.random;
             ensemble.service = linearizable(sessions);
             ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
             ensemble.recentTxns = 5 + random.nextInt(40);

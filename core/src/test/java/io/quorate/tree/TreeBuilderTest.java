@@ -1,16 +1,15 @@
 package io.quorate.tree;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
 import static io.quorate.tree.Trees.images;
 import static io.quorate.tree.Trees.load;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.snapshot.ZnodeImage;
@@ -32,6 +31,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A loaded snapshot must equal the tree that was written, for any order with parents before children.
 class TreeBuilderTest {
     private final TreeBuilder builder = new TreeBuilder();
+
+    private void add(String... paths) {
+        Arrays.stream(paths).forEach(path -> builder.znode(image(path)));
+    }
 
     private static ZnodeImage image(String path) {
         return new ZnodeImage(path, new byte[] {1}, Acl.OPEN, StoredStat.ZERO);
@@ -90,7 +93,7 @@ class TreeBuilderTest {
 
     @Test
     void loadsWideTrees() {
-        builder.znode(image(""));
+        add("");
         for (int i = 0; i < 20_000; i++) {
             builder.znode(image("/n" + Integer.reverse(i)));
         }
@@ -102,7 +105,7 @@ class TreeBuilderTest {
 
     @Test
     void loadsAndWalksDeepTrees() {
-        builder.znode(image(""));
+        add("");
         StringBuilder path = new StringBuilder();
         for (int i = 0; i < 5000; i++) {
             builder.znode(image(path.append("/d").toString()));
@@ -123,7 +126,7 @@ class TreeBuilderTest {
 
     @Test
     void pastDigestsStartAfterTheFuzzyRange() {
-        builder.znode(image(""));
+        add("");
         builder.digest(new Zxid(200), new TxnDigest(2, 77));
         Tree tree = builder.build(new Zxid(100));
         for (int i = 101; i <= 200_000; i++) {
@@ -140,7 +143,7 @@ class TreeBuilderTest {
 
     @Test
     void usesTheGivenZxid() {
-        builder.znode(image(""));
+        add("");
         builder.session(new SessionId(3), 4000);
         Tree tree = builder.build(new Zxid(12));
         assertThat(tree.zxid()).isEqualTo(new Zxid(12));
@@ -149,37 +152,27 @@ class TreeBuilderTest {
 
     @Test
     void refusesAChildBeforeItsParent() {
-        builder.znode(image(""));
-        builder.znode(image("/a"));
-        assertThatThrownBy(() -> builder.znode(image("/a/b/c")))
-                .isInstanceOf(MalformedException.class)
-                .hasMessage("snapshot: the znode /a/b/c comes before its parent");
+        add("", "/a");
+        assertMalformed(() -> add("/a/b/c")).hasMessage("snapshot: the znode /a/b/c comes before its parent");
     }
 
     @Test
     void refusesASnapshotThatDoesNotBeginWithTheRoot() {
-        assertThatThrownBy(() -> builder.znode(image("/a")))
-                .isInstanceOf(MalformedException.class)
-                .hasMessage("snapshot: the first znode is /a; expected the root");
-        assertThatThrownBy(() -> builder.build(Zxid.ZERO)).isInstanceOf(MalformedException.class);
+        assertMalformed(() -> add("/a")).hasMessage("snapshot: the first znode is /a; expected the root");
+        assertMalformed(() -> builder.build(Zxid.ZERO));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "/", "/a/", "a/b", "//b", "/a//b"})
     void rejectsMalformedPaths(String path) {
-        builder.znode(image(""));
-        builder.znode(image("/a"));
-        assertThatThrownBy(() -> builder.znode(image(path))).isInstanceOf(MalformedException.class);
+        add("", "/a");
+        assertMalformed(() -> add(path));
     }
 
     @Test
     void rejectsADuplicateZnode() {
-        builder.znode(image(""));
-        builder.znode(image("/a"));
-        builder.znode(image("/b"));
-        builder.znode(image("/a"));
-        assertThatThrownBy(() -> builder.build(Zxid.ZERO))
-                .isInstanceOf(MalformedException.class)
+        add("", "/a", "/b", "/a");
+        assertMalformed(() -> builder.build(Zxid.ZERO))
                 .hasMessage("snapshot: the znode /a occurs twice; expected once");
     }
 

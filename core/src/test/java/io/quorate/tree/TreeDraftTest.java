@@ -25,6 +25,7 @@ class TreeDraftTest {
     private record Pair(Tree drafted, Tree copied) {}
 
     private final TreeDraft draft = new TreeDraft();
+    private final Pair initial = new Pair(Tree.initial(), Tree.initial());
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
@@ -47,7 +48,7 @@ class TreeDraftTest {
     @ValueSource(ints = {3, 40, 3000})
     void sealedTreesNeverChangeWhilePagesSplitAndMerge(int txnsPerSeal) {
         Random random = new Random(txnsPerSeal);
-        Pair pair = new Pair(Tree.initial(), Tree.initial());
+        Pair pair = initial;
         for (String parent : List.of("/a", "/a/ä", "/a/ä/b", "/ab")) {
             pair = apply(pair, create(parent));
         }
@@ -97,7 +98,7 @@ class TreeDraftTest {
 
     @Test
     void txnsShareTheirPagesUntilTheDraftIsSealed() {
-        Pair pair = apply(new Pair(Tree.initial(), Tree.initial()), create("/a"));
+        Pair pair = apply(initial, create("/a"));
         pair = apply(apply(pair, create("/a/b")), setData("/a/b", 1));
         Znode root = pair.drafted().root();
         pair = apply(pair, setData("/a/b", 2));
@@ -108,7 +109,7 @@ class TreeDraftTest {
 
     @Test
     void supersededTreeShowsItsOwnState() {
-        Pair created = apply(new Pair(Tree.initial(), Tree.initial()), create("/a"));
+        Pair created = apply(initial, create("/a"));
         Pair first = apply(created, setData("/a", 1));
         Pair second = apply(first, setData("/a", 2));
         Pair deleted = apply(second, delete("/a"));
@@ -132,7 +133,7 @@ class TreeDraftTest {
 
     @Test
     void onlyASealedTreeCanBeWalked() {
-        Pair superseded = apply(new Pair(Tree.initial(), Tree.initial()), create("/a"));
+        Pair superseded = apply(initial, create("/a"));
         Pair newest = apply(superseded, create("/b"));
         for (Pair pair : List.of(superseded, newest)) {
             assertThatThrownBy(pair.drafted()::znodeCursor)

@@ -1,10 +1,11 @@
 package io.quorate.protocol.client;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
+import static io.quorate.protocol.Bytes.assertSameFields;
 import static io.quorate.protocol.Bytes.frame;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
@@ -14,7 +15,6 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +36,7 @@ class ClientCodecTest {
     void theReadOnlyFlagIsReadWhenItIsThere() {
         ConnectRequest request = ClientCodec.readConnectRequest(hex(HANDSHAKE + "01"));
 
-        assertThat(request)
-                .usingRecursiveComparison()
-                .isEqualTo(new ConnectRequest(0, new Zxid(5), 30000, SessionId.NONE, new byte[16], true, true));
+        assertSameFields(request, new ConnectRequest(0, new Zxid(5), 30000, SessionId.NONE, new byte[16], true, true));
         assertThat(written(out -> ClientCodec.writeConnectRequest(request, out)))
                 .isEqualTo(hex(HANDSHAKE + "01"));
         ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.rejected(true, false));
@@ -85,8 +83,7 @@ class ClientCodecTest {
 
     @Test
     void aFrameWithoutAWholeHeaderIsRefused() {
-        assertThatThrownBy(() -> ClientCodec.readRequest(hex("00000007 000000")))
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> ClientCodec.readRequest(hex("00000007 000000")));
     }
 
     @Test

@@ -1,17 +1,16 @@
 package io.quorate.protocol.client;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
 import static io.quorate.protocol.Bytes.frame;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.JuteReader;
-import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -161,8 +160,7 @@ class ExtensionCodecTest {
     @Test
     void aReplyThatMixesErrorFormatsIsMalformed() {
         byte[] bytes = hex("00000004 00 ffffff9b  ffffffff 00 ffffff9b ffffff9b  ffffffff 01 ffffffff");
-        assertThatThrownBy(() -> ResponseCodec.read(OpCode.MULTI_READ, new JuteReader(bytes)))
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> ResponseCodec.read(OpCode.MULTI_READ, new JuteReader(bytes)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.protocol.client;
 
+import static io.quorate.protocol.Bytes.assertSameFields;
 import static io.quorate.protocol.Bytes.frame;
 import static io.quorate.protocol.Bytes.written;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +72,7 @@ class StockClientTest {
     private static final byte[] DATA = {1, 2, 3};
     private static final List<Acl> ACL =
             List.of(new Acl(Acl.ALL, Identity.ANYONE), new Acl(Acl.READ, new Identity("digest", "j\u00fcrgen:x=")));
+    private static final List<org.apache.zookeeper.data.ACL> STOCK_ACL = ZooKeeperJute.acl(ACL);
     private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
     private static final org.apache.zookeeper.data.Stat STOCK_STAT = ZooKeeperJute.stat(STAT);
 
@@ -78,7 +80,7 @@ class StockClientTest {
         return List.of(
                 Arguments.of(
                         new Request.Create(OpCode.CREATE, "/\u4e2d", DATA, List.copyOf(ACL), 1, 0),
-                        new CreateRequest("/\u4e2d", DATA, ZooKeeperJute.acl(ACL), 1)),
+                        new CreateRequest("/\u4e2d", DATA, STOCK_ACL, 1)),
                 Arguments.of(
                         new Request.Create(OpCode.CREATE2, null, null, null, 0, 0),
                         new CreateRequest(null, null, null, 0)),
@@ -87,7 +89,7 @@ class StockClientTest {
                         new CreateRequest("/c", new byte[0], List.of(), 4)),
                 Arguments.of(
                         new Request.Create(OpCode.CREATE_TTL, "/t", DATA, List.copyOf(ACL), 5, 60000),
-                        new CreateTTLRequest("/t", DATA, ZooKeeperJute.acl(ACL), 5, 60000)),
+                        new CreateTTLRequest("/t", DATA, STOCK_ACL, 5, 60000)),
                 Arguments.of(new Request.Delete("/a", 7), new DeleteRequest("/a", 7)),
                 Arguments.of(new Request.Watchable(OpCode.EXISTS, "/a", true), new ExistsRequest("/a", true)),
                 Arguments.of(new Request.Watchable(OpCode.GET_DATA, "/a", false), new GetDataRequest("/a", false)),
@@ -102,9 +104,7 @@ class StockClientTest {
                 Arguments.of(
                         new Request.PathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/"),
                         new GetAllChildrenNumberRequest("/")),
-                Arguments.of(
-                        new Request.SetAcl("/a", List.copyOf(ACL), 3),
-                        new SetACLRequest("/a", ZooKeeperJute.acl(ACL), 3)),
+                Arguments.of(new Request.SetAcl("/a", List.copyOf(ACL), 3), new SetACLRequest("/a", STOCK_ACL, 3)),
                 Arguments.of(new Request.Auth(0, "digest", DATA), new AuthPacket(0, "digest", DATA)),
                 Arguments.of(new Request.Sasl(DATA), new GetSASLRequest(DATA)),
                 Arguments.of(
@@ -144,14 +144,9 @@ class StockClientTest {
                                 new Request.SetData("/b", null, 2),
                                 new Request.Check("/c", 3)),
                         new MultiOperationRecord(List.of(
-                                Op.create("/a", DATA, ZooKeeperJute.acl(ACL), CreateMode.EPHEMERAL_SEQUENTIAL),
-                                Op.create("/c", DATA, ZooKeeperJute.acl(ACL), CreateMode.CONTAINER),
-                                Op.create(
-                                        "/t",
-                                        DATA,
-                                        ZooKeeperJute.acl(ACL),
-                                        CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
-                                        1000),
+                                Op.create("/a", DATA, STOCK_ACL, CreateMode.EPHEMERAL_SEQUENTIAL),
+                                Op.create("/c", DATA, STOCK_ACL, CreateMode.CONTAINER),
+                                Op.create("/t", DATA, STOCK_ACL, CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL, 1000),
                                 Op.delete("/a", 1),
                                 Op.setData("/b", null, 2),
                                 Op.check("/c", 3)))),
@@ -182,9 +177,7 @@ class StockClientTest {
                 Arguments.of(OpCode.GET_DATA, new Response.Data(DATA, STAT), new GetDataResponse(DATA, STOCK_STAT)),
                 Arguments.of(OpCode.RECONFIG, new Response.Data(null, STAT), new GetDataResponse(null, STOCK_STAT)),
                 Arguments.of(
-                        OpCode.GET_ACL,
-                        new Response.AclAndStat(ACL, STAT),
-                        new GetACLResponse(ZooKeeperJute.acl(ACL), STOCK_STAT)),
+                        OpCode.GET_ACL, new Response.AclAndStat(ACL, STAT), new GetACLResponse(STOCK_ACL, STOCK_STAT)),
                 Arguments.of(
                         OpCode.GET_CHILDREN,
                         new Response.Names(List.of("x", "\u00fc")),
@@ -224,9 +217,7 @@ class StockClientTest {
         byte[] frame = ZooKeeperJute.bytes(new RequestHeader(42, request.op().code()), stock);
 
         assertThat(frame(42, request)).isEqualTo(frame);
-        assertThat(ClientCodec.readRequest(frame).request())
-                .usingRecursiveComparison()
-                .isEqualTo(request);
+        assertSameFields(ClientCodec.readRequest(frame).request(), request);
     }
 
     @ParameterizedTest
@@ -240,9 +231,7 @@ class StockClientTest {
         assertThat(read.xid()).isEqualTo(42);
         assertThat(read.zxid()).isEqualTo(new Zxid(0x100000002L));
         assertThat(read.errorCode()).isZero();
-        assertThat(ClientCodec.readResponse(op, read.body()))
-                .usingRecursiveComparison()
-                .isEqualTo(response);
+        assertSameFields(ClientCodec.readResponse(op, read.body()), response);
         assertThat(read.body().remaining()).isZero();
     }
 
@@ -266,13 +255,9 @@ class StockClientTest {
 
         assertThat(written(out -> ClientCodec.writeConnectRequest(request, out)))
                 .isEqualTo(frame);
-        assertThat(ClientCodec.readConnectRequest(frame))
-                .usingRecursiveComparison()
-                .isEqualTo(request);
+        assertSameFields(ClientCodec.readConnectRequest(frame), request);
         assertThat(frame(new ServerMessage.Handshake(response))).isEqualTo(answer);
-        assertThat(ClientCodec.readConnectResponse(answer))
-                .usingRecursiveComparison()
-                .isEqualTo(response);
+        assertSameFields(ClientCodec.readConnectResponse(answer), response);
     }
 
     @Test

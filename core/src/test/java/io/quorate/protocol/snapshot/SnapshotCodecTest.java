@@ -1,10 +1,10 @@
 package io.quorate.protocol.snapshot;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
 import static io.quorate.protocol.Bytes.hex;
 import static io.quorate.protocol.Bytes.written;
 import static io.quorate.protocol.snapshot.InMemorySnapshot.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
@@ -28,6 +28,9 @@ class SnapshotCodecTest {
     private static final int DIGEST_SECTION = 20;
     private static final int LAST_ZXID_SECTION = 8;
 
+    private final InMemorySnapshot read = new InMemorySnapshot();
+    private final SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
+
     @Test
     void aStreamMatchesZooKeeper() {
         InMemorySnapshot snapshot = new InMemorySnapshot();
@@ -48,8 +51,6 @@ class SnapshotCodecTest {
     void aFileRoundTrips() {
         InMemorySnapshot snapshot = sample(2000);
         byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
-        InMemorySnapshot read = new InMemorySnapshot();
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         assertThat(decoder.feed(bytes, 0, bytes.length)).isEqualTo(bytes.length);
 
@@ -65,18 +66,18 @@ class SnapshotCodecTest {
         Random random = new Random(7);
         for (int round = 0; round < 200; round++) {
             int maxChunk = 1 + random.nextInt(round < 100 ? 7 : 5000);
-            InMemorySnapshot read = new InMemorySnapshot();
-            SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
+            InMemorySnapshot sink = new InMemorySnapshot();
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(sink);
             for (int position = 0; position < bytes.length; ) {
                 int length = Math.min(1 + random.nextInt(maxChunk), bytes.length - position);
                 // The decoder must not keep a reference to the input.
                 byte[] piece = Arrays.copyOfRange(bytes, position, position + length);
-                assertThat(decoder.feed(piece, 0, length)).isEqualTo(length);
+                assertThat(fresh.feed(piece, 0, length)).isEqualTo(length);
                 Arrays.fill(piece, (byte) 0x55);
                 position += length;
             }
-            assertThat(decoder.isComplete()).isTrue();
-            assertSame(read, snapshot);
+            assertThat(fresh.isComplete()).isTrue();
+            assertSame(sink, snapshot);
         }
     }
 
@@ -86,17 +87,17 @@ class SnapshotCodecTest {
         byte[] stream = encoded(SnapshotEncoder.forStream(snapshot));
         byte[] more = Arrays.copyOf(stream, stream.length + 20);
         for (int cut = 0; cut < stream.length; cut++) {
-            InMemorySnapshot read = new InMemorySnapshot();
-            SnapshotDecoder decoder = SnapshotDecoder.forStream(read);
+            InMemorySnapshot sink = new InMemorySnapshot();
+            SnapshotDecoder fresh = SnapshotDecoder.forStream(sink);
 
-            assertThat(decoder.feed(more, 0, cut)).isEqualTo(cut);
-            assertThat(decoder.isComplete()).isFalse();
-            assertThat(decoder.feed(more, cut, more.length - cut)).isEqualTo(stream.length - cut);
+            assertThat(fresh.feed(more, 0, cut)).isEqualTo(cut);
+            assertThat(fresh.isComplete()).isFalse();
+            assertThat(fresh.feed(more, cut, more.length - cut)).isEqualTo(stream.length - cut);
 
-            assertThat(decoder.isComplete()).isTrue();
-            assertThat(decoder.feed(more, 0, more.length)).isZero();
-            assertThat(read.znodes).hasSize(11);
-            assertThat(read.digest).isNull();
+            assertThat(fresh.isComplete()).isTrue();
+            assertThat(fresh.feed(more, 0, more.length)).isZero();
+            assertThat(sink.znodes).hasSize(11);
+            assertThat(sink.digest).isNull();
         }
     }
 
@@ -108,14 +109,14 @@ class SnapshotCodecTest {
         byte[] before36 = Arrays.copyOf(before39, before39.length - DIGEST_SECTION - ONE_SEAL);
 
         for (byte[] bytes : List.of(before39, before36)) {
-            InMemorySnapshot read = new InMemorySnapshot();
-            SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
-            decoder.feed(bytes, 0, bytes.length);
+            InMemorySnapshot sink = new InMemorySnapshot();
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(sink);
+            fresh.feed(bytes, 0, bytes.length);
 
-            assertThat(decoder.isComplete()).isTrue();
-            assertThat(decoder.lastZxid()).isNull();
-            assertThat(read.znodes).hasSize(4);
-            assertThat(read.digest).isEqualTo(bytes.length == before39.length ? snapshot.digest : null);
+            assertThat(fresh.isComplete()).isTrue();
+            assertThat(fresh.lastZxid()).isNull();
+            assertThat(sink.znodes).hasSize(4);
+            assertThat(sink.digest).isEqualTo(bytes.length == before39.length ? snapshot.digest : null);
         }
     }
 
@@ -126,8 +127,6 @@ class SnapshotCodecTest {
         byte[] whole = encoded(SnapshotEncoder.forFile(sample(3)));
         int trailer = DIGEST_SECTION + ONE_SEAL + LAST_ZXID_SECTION + ONE_SEAL;
         byte[] bytes = appendSection(Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007"));
-        InMemorySnapshot read = new InMemorySnapshot();
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         decoder.feed(bytes, 0, bytes.length);
 
@@ -142,8 +141,6 @@ class SnapshotCodecTest {
         int trailer = DIGEST_SECTION + ONE_SEAL + LAST_ZXID_SECTION + ONE_SEAL;
         byte[] bytes = appendSection(
                 Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007 00000001 00000002 6162"));
-        InMemorySnapshot read = new InMemorySnapshot();
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         for (byte piece : bytes) {
             decoder.feed(new byte[] {piece}, 0, 1);
@@ -159,8 +156,6 @@ class SnapshotCodecTest {
         InMemorySnapshot snapshot = sample(0);
         snapshot.zxid = Zxid.ZERO;
         byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
-        InMemorySnapshot read = new InMemorySnapshot();
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         decoder.feed(bytes, 0, bytes.length);
 
@@ -174,10 +169,10 @@ class SnapshotCodecTest {
         int lastZxid = bytes.length - LAST_ZXID_SECTION - ONE_SEAL;
         int digest = lastZxid - DIGEST_SECTION - ONE_SEAL;
         for (int length = 0; length < bytes.length; length++) {
-            SnapshotDecoder decoder = SnapshotDecoder.forFile(new InMemorySnapshot());
-            decoder.feed(bytes, 0, length);
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(new InMemorySnapshot());
+            fresh.feed(bytes, 0, length);
 
-            assertThat(decoder.isComplete()).as("cut at %s", length).isEqualTo(length == lastZxid || length == digest);
+            assertThat(fresh.isComplete()).as("cut at %s", length).isEqualTo(length == lastZxid || length == digest);
         }
     }
 
@@ -188,10 +183,10 @@ class SnapshotCodecTest {
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << (bit % 8));
-            SnapshotDecoder decoder = SnapshotDecoder.forFile(new InMemorySnapshot());
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(new InMemorySnapshot());
             try {
-                decoder.feed(damaged, 0, damaged.length);
-                assertThat(decoder.isComplete()).as("bit %s", bit).isFalse();
+                fresh.feed(damaged, 0, damaged.length);
+                assertThat(fresh.isComplete()).as("bit %s", bit).isFalse();
             } catch (MalformedException e) {
                 assertThat(e.getMessage()).isNotEmpty();
             }
@@ -207,7 +202,6 @@ class SnapshotCodecTest {
             out.writeString("/");
             out.writeString("BenWasHere");
         });
-        InMemorySnapshot read = new InMemorySnapshot();
 
         SnapshotDecoder.forStream(read).feed(bytes, 0, bytes.length);
 
@@ -224,7 +218,6 @@ class SnapshotCodecTest {
         byte[] bytes = encoded(SnapshotEncoder.forStream(snapshot));
 
         assertThat(Bytes.hex(bytes)).startsWith("00000000" + "00000002" + "0000000000000001");
-        InMemorySnapshot read = new InMemorySnapshot();
         SnapshotDecoder.forStream(read).feed(bytes, 0, bytes.length);
         assertSame(read, snapshot);
     }
@@ -248,22 +241,18 @@ class SnapshotCodecTest {
         byte[] acl = hex("00000000 00000001 0000000000000001 7fffffff");
         byte[] sessions = hex("80000000");
         for (byte[] bytes : List.of(path, data, acl, sessions)) {
-            assertThatThrownBy(() ->
-                            SnapshotDecoder.forStream(new InMemorySnapshot()).feed(bytes, 0, bytes.length))
-                    .isInstanceOf(MalformedException.class);
+            assertMalformed(
+                    () -> SnapshotDecoder.forStream(new InMemorySnapshot()).feed(bytes, 0, bytes.length));
         }
     }
 
     @Test
     void aWrongMagicOrSignatureIsMalformed() {
-        assertThatThrownBy(() -> SnapshotDecoder.forFile(new InMemorySnapshot())
+        assertMalformed(() -> SnapshotDecoder.forFile(new InMemorySnapshot())
                         .feed(hex("5a4b4c47 00000002 0000000000000000"), 0, 16))
-                .isInstanceOf(MalformedException.class)
                 .hasMessage("snapshot begins with 5a4b4c47; expected 5a4b534e");
         byte[] unsigned = hex("00000000 00000000 00000001 2f 0000000a 42656e57617348657266");
-        assertThatThrownBy(
-                        () -> SnapshotDecoder.forStream(new InMemorySnapshot()).feed(unsigned, 0, unsigned.length))
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> SnapshotDecoder.forStream(new InMemorySnapshot()).feed(unsigned, 0, unsigned.length));
     }
 
     static InMemorySnapshot sample(int znodes) {

@@ -1,5 +1,6 @@
 package io.quorate.protocol.txn;
 
+import static io.quorate.protocol.Bytes.assertSameFields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -85,9 +86,7 @@ class StockTxnsTest {
         byte[] entry = Util.marshallTxnEntry(header, stock, new org.apache.zookeeper.txn.TxnDigest(2, -5));
 
         assertThat(TxnCodec.encode(HEADER, txn, DIGEST)).isEqualTo(entry);
-        assertThat(TxnCodec.decode(entry))
-                .usingRecursiveComparison()
-                .isEqualTo(new LoggedTxn(HEADER, txn, DIGEST, entry));
+        assertSameFields(TxnCodec.decode(entry), new LoggedTxn(HEADER, txn, DIGEST, entry));
     }
 
     @ParameterizedTest
@@ -124,9 +123,7 @@ class StockTxnsTest {
         var header = header(OpCode.CREATE);
         byte[] entry = Util.marshallTxnEntry(header, new CreateTxnV0("/a", DATA, ZooKeeperJute.acl(ACL), true), null);
 
-        assertThat(TxnCodec.decode(entry).txn())
-                .usingRecursiveComparison()
-                .isEqualTo(new Txn.Create(OpCode.CREATE, "/a", DATA, ACL, true, -1, 0));
+        assertSameFields(TxnCodec.decode(entry).txn(), new Txn.Create(OpCode.CREATE, "/a", DATA, ACL, true, -1, 0));
     }
 
     /// Written with `closeSessionTxn.enabled=false`, with or without a digest.

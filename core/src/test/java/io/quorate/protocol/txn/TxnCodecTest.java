@@ -1,15 +1,15 @@
 package io.quorate.protocol.txn;
 
+import static io.quorate.protocol.Bytes.assertMalformed;
+import static io.quorate.protocol.Bytes.assertSameFields;
 import static io.quorate.protocol.Bytes.hex;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +36,7 @@ class TxnCodecTest {
         LoggedTxn txn = TxnCodec.toLogged(header, new Txn.CreateSession(8000), new TxnDigest(2, 0x1e1709df8L));
 
         assertThat(txn.encoded()).isEqualTo(hex(CREATE_SESSION));
-        assertThat(TxnCodec.decode(hex(CREATE_SESSION)))
-                .usingRecursiveComparison()
-                .isEqualTo(txn);
+        assertSameFields(TxnCodec.decode(hex(CREATE_SESSION)), txn);
     }
 
     @Test
@@ -50,7 +48,7 @@ class TxnCodecTest {
                 .isEqualTo(hex(CREATE));
         LoggedTxn decoded = TxnCodec.decode(hex(CREATE));
         assertThat(decoded.header()).isEqualTo(header);
-        assertThat(decoded.txn()).usingRecursiveComparison().isEqualTo(create);
+        assertSameFields(decoded.txn(), create);
         assertThat(decoded.digest()).isEqualTo(new TxnDigest(2, 0x2980a31f2L));
     }
 
@@ -76,7 +74,7 @@ class TxnCodecTest {
 
         LoggedTxn decoded = TxnCodec.decode(hex(MULTI + members + "00000002 0000000000000007"));
 
-        assertThat(decoded.txn()).usingRecursiveComparison().isEqualTo(multi);
+        assertSameFields(decoded.txn(), multi);
         assertThat(TxnCodec.encode(decoded.header(), multi, new TxnDigest(2, 7)))
                 .isEqualTo(decoded.encoded());
     }
@@ -114,22 +112,18 @@ class TxnCodecTest {
     void createBefore33DoesNotKnowTheParentsCversion() {
         LoggedTxn decoded = TxnCodec.decode(hex(CREATE_BEFORE_3_3));
 
-        assertThat(decoded.txn())
-                .usingRecursiveComparison()
-                .isEqualTo(new Txn.Create(OpCode.CREATE, "/c", new byte[] {0x31}, Acl.OPEN, true, -1, 0));
+        assertSameFields(decoded.txn(), new Txn.Create(OpCode.CREATE, "/c", new byte[] {0x31}, Acl.OPEN, true, -1, 0));
     }
 
     @Test
     void anUnknownTypeIsMalformed() {
-        assertThatThrownBy(() ->
+        assertMalformed(() ->
                         TxnCodec.decode(hex("01000011f7cc0000 00000000 0000000100000005 000001a203ebefbf 00000063")))
-                .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("99");
     }
 
     @Test
     void multisDoNotNest() {
-        assertThatThrownBy(() -> TxnCodec.decode(hex(MULTI + "00000001 0000000e 00000004 00000000")))
-                .isInstanceOf(MalformedException.class);
+        assertMalformed(() -> TxnCodec.decode(hex(MULTI + "00000001 0000000e 00000004 00000000")));
     }
 }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// leader has confirmed them.
 final class ChapterWriter implements AutoCloseable {
     private static final long PREALLOCATED_BYTES = 1 << 20;
+    private static final StorageSettings SETTINGS =
+            new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, DataFileReader.MAX_RECORD_BYTES, true, true, false);
 
     private final Chapter chapter;
     private final DataDirectory files;
@@ -37,7 +39,7 @@ final class ChapterWriter implements AutoCloseable {
 
     private ChapterWriter(Chapter chapter) {
         this.chapter = chapter;
-        files = DataDirectory.open(Chapter.DISK, chapter.directory(), chapter.directory(), settings());
+        files = DataDirectory.open(Chapter.DISK, chapter.directory(), chapter.directory(), SETTINGS);
     }
 
     /// Locks the chapter and replays it.
@@ -52,10 +54,6 @@ final class ChapterWriter implements AutoCloseable {
             writer.close();
             throw e;
         }
-    }
-
-    private static StorageSettings settings() {
-        return new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, DataFileReader.MAX_RECORD_BYTES, true, true, false);
     }
 
     private void load() throws IOException {

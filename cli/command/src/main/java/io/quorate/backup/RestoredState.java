@@ -3,15 +3,15 @@ package io.quorate.backup;
 import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /// The state that an ensemble had at a moment, according to its backup.
 ///
@@ -104,15 +104,11 @@ record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
     }
 
     private static CommandException missing(PointInTime moment, List<Span> spans) {
-        Span before = null;
-        Span after = null;
-        for (Span span : spans) {
-            if (span.beginsAfter(moment)) {
-                after = after == null || isEarlier(span, after, moment.zxid()) ? span : after;
-            } else {
-                before = before == null || isEarlier(before, span, moment.zxid()) ? span : before;
-            }
-        }
+        Comparator<Span> order =
+                moment.zxid() == null ? Comparator.comparingLong(Span::fromMillis) : Comparator.comparing(Span::first);
+        Predicate<Span> isLater = span -> span.beginsAfter(moment);
+        Span before = spans.stream().filter(isLater.negate()).max(order).orElse(null);
+        Span after = spans.stream().filter(isLater).min(order).orElse(null);
         if (before != null && after != null) {
             return new CommandException(moment + " is in a gap of the backup. The nearest moments are " + before.end()
                     + " and " + after.beginning() + ".");
@@ -122,11 +118,5 @@ record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
                         ? "The backup ends at " + before.end() + ", before " + moment + "."
                         : "The backup begins after " + moment + ", at "
                                 + (after == null ? spans.getLast() : after).beginning() + ".");
-    }
-
-    private static boolean isEarlier(Span one, Span other, @Nullable Zxid asked) {
-        return asked == null
-                ? one.fromMillis() < other.fromMillis()
-                : other.first().isAfter(one.first());
     }
 }

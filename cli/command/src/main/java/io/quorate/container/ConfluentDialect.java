@@ -52,33 +52,9 @@ record ConfluentDialect(Container container) implements Dialect {
             copy("ZOOKEEPER_AUTH_PROVIDER_X509", "authProvider.x509"),
             copy("ZOOKEEPER_X509_AUTHENTICATION_PROVIDER_SUPER_USER", "X509AuthenticationProvider.superUser"),
             copy("ZOOKEEPER_SSL_AUTH_PROVIDER", "ssl.authProvider"),
-            copy("ZOOKEEPER_SSL_CLIENT_AUTH", "ssl.clientAuth"),
-            copy("ZOOKEEPER_SSL_KEYSTORE_LOCATION", "ssl.keyStore.location"),
-            copy("ZOOKEEPER_SSL_KEYSTORE_PASSWORD", "ssl.keyStore.password"),
-            copy("ZOOKEEPER_SSL_KEYSTORE_TYPE", "ssl.keyStore.type"),
-            copy("ZOOKEEPER_SSL_TRUSTSTORE_LOCATION", "ssl.trustStore.location"),
-            copy("ZOOKEEPER_SSL_TRUSTSTORE_PASSWORD", "ssl.trustStore.password"),
-            copy("ZOOKEEPER_SSL_TRUSTSTORE_TYPE", "ssl.trustStore.type"),
-            copy("ZOOKEEPER_SSL_ENABLED_PROTOCOLS", "ssl.enabledProtocols"),
-            copy("ZOOKEEPER_SSL_CIPHER_SUITES", "ssl.ciphersuites"),
-            copy("ZOOKEEPER_SSL_CONTEXT_SUPPLIER_CLASS", "ssl.context.supplier.class"),
-            copy("ZOOKEEPER_SSL_HOSTNAME_VERIFICATION", "ssl.hostnameVerification"),
-            copy("ZOOKEEPER_SSL_CRL", "ssl.crl"),
-            copy("ZOOKEEPER_SSL_OCPS", "ssl.ocsp"),
+            tls("ZOOKEEPER_SSL_", "ssl."),
             copy("ZOOKEEPER_SSL_QUORUM", "sslQuorum"),
-            copy("ZOOKEEPER_SSL_QUORUM_CLIENT_AUTH", "ssl.quorum.clientAuth"),
-            copy("ZOOKEEPER_SSL_QUORUM_KEYSTORE_LOCATION", "ssl.quorum.keyStore.location"),
-            copy("ZOOKEEPER_SSL_QUORUM_KEYSTORE_PASSWORD", "ssl.quorum.keyStore.password"),
-            copy("ZOOKEEPER_SSL_QUORUM_KEYSTORE_TYPE", "ssl.quorum.keyStore.type"),
-            copy("ZOOKEEPER_SSL_QUORUM_TRUSTSTORE_LOCATION", "ssl.quorum.trustStore.location"),
-            copy("ZOOKEEPER_SSL_QUORUM_TRUSTSTORE_PASSWORD", "ssl.quorum.trustStore.password"),
-            copy("ZOOKEEPER_SSL_QUORUM_TRUSTSTORE_TYPE", "ssl.quorum.trustStore.type"),
-            copy("ZOOKEEPER_SSL_QUORUM_ENABLED_PROTOCOLS", "ssl.quorum.enabledProtocols"),
-            copy("ZOOKEEPER_SSL_QUORUM_CIPHER_SUITES", "ssl.quorum.ciphersuites"),
-            copy("ZOOKEEPER_SSL_QUORUM_CONTEXT_SUPPLIER_CLASS", "ssl.quorum.context.supplier.class"),
-            copy("ZOOKEEPER_SSL_QUORUM_HOSTNAME_VERIFICATION", "ssl.quorum.hostnameVerification"),
-            copy("ZOOKEEPER_SSL_QUORUM_CRL", "ssl.quorum.crl"),
-            copy("ZOOKEEPER_SSL_QUORUM_OCPS", "ssl.quorum.ocsp"));
+            tls("ZOOKEEPER_SSL_QUORUM_", "ssl.quorum."));
 
     private static final List<String> JVM_OPTIONS =
             List.of("KAFKA_HEAP_OPTS", "KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS", "EXTRA_ARGS");
@@ -92,6 +68,24 @@ record ConfluentDialect(Container container) implements Dialect {
             "KAFKA_JMX_PORT",
             "KAFKA_JMX_HOSTNAME",
             "KAFKA_JMX_OPTS");
+
+    /// Clients and the quorum have the same settings, behind different prefixes.
+    private static Table.Row tls(String variable, String key) {
+        return Table.group(
+                copy(variable + "CLIENT_AUTH", key + "clientAuth"),
+                copy(variable + "KEYSTORE_LOCATION", key + "keyStore.location"),
+                copy(variable + "KEYSTORE_PASSWORD", key + "keyStore.password"),
+                copy(variable + "KEYSTORE_TYPE", key + "keyStore.type"),
+                copy(variable + "TRUSTSTORE_LOCATION", key + "trustStore.location"),
+                copy(variable + "TRUSTSTORE_PASSWORD", key + "trustStore.password"),
+                copy(variable + "TRUSTSTORE_TYPE", key + "trustStore.type"),
+                copy(variable + "ENABLED_PROTOCOLS", key + "enabledProtocols"),
+                copy(variable + "CIPHER_SUITES", key + "ciphersuites"),
+                copy(variable + "CONTEXT_SUPPLIER_CLASS", key + "context.supplier.class"),
+                copy(variable + "HOSTNAME_VERIFICATION", key + "hostnameVerification"),
+                copy(variable + "CRL", key + "crl"),
+                copy(variable + "OCPS", key + "ocsp"));
+    }
 
     @Override
     public String name() {

@@ -39,6 +39,10 @@ record Table(List<Row> rows) {
         return new Row(Set.of(), (variables, keys) -> keys.put(key, value));
     }
 
+    static Row group(Row... rows) {
+        return new Row(of(rows).variablesAnd(), (variables, keys) -> keys.putAll(of(rows).translate(variables)));
+    }
+
     /// The rows apply if the variable says yes.
     static Row when(String variable, Row... rows) {
         return new Row(of(rows).variablesAnd(variable), (variables, keys) -> {

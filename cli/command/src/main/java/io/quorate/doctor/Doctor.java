@@ -41,31 +41,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /// Runs all checks on the configurations, directories and servers that the user has named.
-final class Doctor {
-    private final List<ConfiguredServer> configurations;
-    private final List<ServerAddress> addresses;
-    private final OptionalLong myId;
-    private final Findings findings = new Findings();
-    private final List<String> summary = new ArrayList<>();
-
+///
+/// @param summary one line for each directory and server that was checked
+record Doctor(Findings findings, List<String> summary) {
     /// @param myId the id of this server, if the user has given one
-    Doctor(List<ConfiguredServer> configurations, List<ServerAddress> addresses, OptionalLong myId) {
-        this.configurations = List.copyOf(configurations);
-        this.addresses = List.copyOf(addresses);
-        this.myId = myId;
-    }
-
-    Findings findings() {
-        return findings;
-    }
-
-    /// One line for each directory and server that was checked.
-    List<String> summary() {
-        return List.copyOf(summary);
-    }
-
-    /// @param probe for the running servers
-    Doctor run(Probe probe) throws InterruptedException {
+    static Doctor examine(
+            List<ConfiguredServer> configurations, OptionalLong myId, List<ServerAddress> addresses, Probe probe)
+            throws InterruptedException {
+        Findings findings = new Findings();
+        Doctor doctor = new Doctor(findings, new ArrayList<>());
         for (ConfiguredServer configured : configurations) {
             new ConfigurationCheck(configured, findings).check();
             JvmOptionsCheck.check(configured, findings);
@@ -77,7 +61,7 @@ final class Doctor {
             Path data = configured.data();
             Path log = configured.log();
             if (data != null && log != null && seen.add(data)) {
-                directories(configured, data, log);
+                doctor.directories(configured, data, log);
             }
         }
         if (!addresses.isEmpty()) {
@@ -89,9 +73,9 @@ final class Doctor {
             servers.forEach(server -> ConditionFindings.add(server, findings));
             VulnerabilityCheck.check(servers, ZooKeeperVulnerabilities.read(), findings);
             ClockCheck.check(servers, configurations, findings);
-            servers.forEach(this::summarize);
+            servers.forEach(doctor::summarize);
         }
-        return this;
+        return doctor;
     }
 
     private void summarize(RunningServer server) {
@@ -115,7 +99,7 @@ final class Doctor {
             }
             int longest = longestRecord(configured, data, log, inUse);
             DataFiles folder = DataFiles.read(data, log, longest, inUse);
-            SnapshotCheck.check(configured, folder, findings);
+            new SnapshotCheck(configured, folder, findings).check();
             new LogFileCheck(folder, findings).check();
             EpochCheck.check(folder, findings);
             DiskSpaceCheck.check(configured, folder, findings);

@@ -134,8 +134,8 @@ public final class DoctorCommand extends Subcommand {
     private Doctor doctor(List<ServerAddress> addresses) throws InterruptedException {
         List<ConfiguredServer> configurations = configurations();
         Probe probe = addresses.isEmpty() ? Probe.PLAIN : client.read().probe();
-        return new Doctor(configurations, addresses, myId == null ? OptionalLong.empty() : OptionalLong.of(myId))
-                .run(probe);
+        OptionalLong id = myId == null ? OptionalLong.empty() : OptionalLong.of(myId);
+        return Doctor.examine(configurations, id, addresses, probe);
     }
 
     private Doctor repair(Doctor before, List<ServerAddress> addresses) throws InterruptedException {

@@ -165,13 +165,9 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
 
     /// Prefers an address at which the server is in sync.
     Optional<Contact> contactOf(ServerId id) {
-        List<Contact> own = contacts.stream()
+        return contacts.stream()
                 .filter(contact -> idOf(contact).equals(Optional.of(id)))
-                .toList();
-        return own.stream()
-                .filter(Contact::isInSync)
-                .findFirst()
-                .or(() -> own.stream().findFirst());
+                .reduce((best, next) -> next.isInSync() && !best.isInSync() ? next : best);
     }
 
     /// The contact at the address that the user has named.

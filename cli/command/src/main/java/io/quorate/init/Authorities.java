@@ -20,27 +20,8 @@ record Authorities(Credential servers, Credential clients) {
     static final int MAX_DAYS = 3650;
 
     private static final List<String> AUTHORITY = List.of("bc:c=ca:true,pathlen:0", "ku:c=keyCertSign,cRLSign");
-    private static final List<String> CLIENT = List.of("bc:c=ca:false", "ku:c=digitalSignature", "eku=clientAuth");
+
     private static final int NAME_SUFFIX_LENGTH = 8;
-
-    /// What a certificate says, and which authority signs it.
-    record Holder(String subject, List<String> extensions, boolean isApplication) {
-        /// The unit keeps applications from having the subject of a server or of the operator.
-        static final Holder OPERATOR = new Holder("CN=operator,OU=ensemble", CLIENT, false);
-
-        static Holder server(Host host) {
-            // Commands on the host connect to localhost.
-            String names = "san=" + (host.isAddress() ? "ip:" : "dns:") + host.name() + ",dns:localhost";
-            return new Holder(
-                    "CN=server-" + host.id() + ",OU=ensemble",
-                    List.of("bc:c=ca:false", "ku:c=digitalSignature", "eku=serverAuth,clientAuth", names),
-                    false);
-        }
-
-        static Holder application(String name) {
-            return new Holder("CN=" + name, CLIENT, true);
-        }
-    }
 
     static Authorities create(Keytool keytool) throws IOException, GeneralSecurityException, InterruptedException {
         // A client of several ensembles tells their authorities apart by name.
@@ -69,9 +50,5 @@ record Authorities(Credential servers, Credential clients) {
         return new Authorities(
                 keytool.renew(servers, AUTHORITY, 2 * MAX_DAYS, servers),
                 keytool.renew(clients, AUTHORITY, 2 * MAX_DAYS, clients));
-    }
-
-    Credential signerFor(Holder holder) {
-        return holder.isApplication() ? clients : servers;
     }
 }

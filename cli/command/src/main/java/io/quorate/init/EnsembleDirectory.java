@@ -37,8 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// Everything is prepared in a work directory and then renamed, so an interrupted run leaves no half of a host, a
-/// client
-/// or a key store.
+/// client or a key store.
 final class EnsembleDirectory implements AutoCloseable {
     static final String HOSTS = "hosts";
     static final String CLIENTS = "clients";

@@ -3,16 +3,20 @@ package io.quorate.init;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.command.CommandException;
-import io.quorate.init.Authorities.Holder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// The key stores and trust stores in one directory: all that a renewal replaces there.
-record KeyFiles(Kind kind, Holder holder, Path directory) {
+///
+/// @param subject of the certificate. Its unit keeps applications from posing as a server or the operator
+record KeyFiles(Kind kind, String subject, List<String> extensions, Path directory) {
+    private static final List<String> CLIENT = List.of("bc:c=ca:false", "ku:c=digitalSignature", "eku=clientAuth");
+
     /// The password of an application's PKCS12 store.
     static final String PASSWORD = "client.p12.password";
 
@@ -24,21 +28,24 @@ record KeyFiles(Kind kind, Holder holder, Path directory) {
     }
 
     static KeyFiles ofServer(Host host, Path directory) {
-        return new KeyFiles(Kind.SERVER, Holder.server(host), directory);
+        // Commands on the host connect to localhost.
+        String names = "san=" + (host.isAddress() ? "ip:" : "dns:") + host.name() + ",dns:localhost";
+        var extensions = List.of("bc:c=ca:false", "ku:c=digitalSignature", "eku=serverAuth,clientAuth", names);
+        return new KeyFiles(Kind.SERVER, "CN=server-" + host.id() + ",OU=ensemble", extensions, directory);
     }
 
     static KeyFiles ofOperator(Path directory) {
-        return new KeyFiles(Kind.OPERATOR, Holder.OPERATOR, directory);
+        return new KeyFiles(Kind.OPERATOR, "CN=operator,OU=ensemble", CLIENT, directory);
     }
 
     static KeyFiles ofApplication(String name, Path directory) {
-        return new KeyFiles(Kind.APPLICATION, Holder.application(name), directory);
+        return new KeyFiles(Kind.APPLICATION, "CN=" + name, CLIENT, directory);
     }
 
     /// Writes the files, with a new key.
     void create(Authorities authorities, Keytool keytool, int days)
             throws IOException, GeneralSecurityException, InterruptedException {
-        Credential own = keytool.create(holder.subject(), holder.extensions(), days, authorities.signerFor(holder));
+        Credential own = keytool.create(subject, extensions, days, signer(authorities));
         for (Map.Entry<Path, byte[]> file : contents(own, authorities).entrySet()) {
             PrivateFiles.write(file.getKey(), file.getValue());
         }
@@ -48,14 +55,18 @@ record KeyFiles(Kind kind, Holder holder, Path directory) {
     Map<Path, byte[]> renewed(Authorities authorities, Keytool keytool, int days)
             throws IOException, GeneralSecurityException, InterruptedException {
         Credential old = Credential.read(keyStore());
-        Credential signer = authorities.signerFor(holder);
+        Credential signer = signer(authorities);
         if (!old.certificate()
                 .getIssuerX500Principal()
                 .equals(signer.certificate().getSubjectX500Principal())) {
             throw new CommandException("The certificate in " + keyStore() + " is from another authority. Move "
                     + directory + " elsewhere, or restore the file from a copy.");
         }
-        return contents(keytool.renew(old, holder.extensions(), days, signer), authorities);
+        return contents(keytool.renew(old, extensions, days, signer), authorities);
+    }
+
+    private Credential signer(Authorities authorities) {
+        return kind == Kind.APPLICATION ? authorities.clients() : authorities.servers();
     }
 
     private Path keyStore() {

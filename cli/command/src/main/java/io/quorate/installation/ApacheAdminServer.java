@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -35,24 +34,19 @@ public final class ApacheAdminServer {
     /// Adds the digests of Apache's servers, if available, in the form of our word `hash`. Blocks until each
     /// server has replied or timed out.
     public static List<RunningServer> withDigests(List<RunningServer> servers, List<ConfiguredServer> configurations) {
-        List<RunningServer> all = new ArrayList<>();
-        for (RunningServer server : servers) {
-            boolean silent = !server.isServing() || server.allows("hash");
-            String digests = silent
-                    ? ""
-                    : get(server.address(), configurations, "hash")
-                            .map(ApacheAdminServer::digests)
-                            .orElse("");
-            all.add(digests.isEmpty() ? server : server.with("hash", digests));
-        }
-        return all;
+        return servers.stream()
+                .map(server ->
+                        server.isServing() && !server.allows("hash") ? withDigests(server, configurations) : server)
+                .toList();
     }
 
-    private static String digests(String page) {
-        return RECORD.matcher(page)
+    private static RunningServer withDigests(RunningServer server, List<ConfiguredServer> configurations) {
+        String page = get(server.address(), configurations, "hash").orElse("");
+        String digests = RECORD.matcher(page)
                 .results()
                 .map(found -> digest(found.group()))
                 .collect(Collectors.joining());
+        return digests.isEmpty() ? server : server.with("hash", digests);
     }
 
     private static String digest(String record) {

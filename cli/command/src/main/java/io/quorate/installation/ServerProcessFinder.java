@@ -120,19 +120,17 @@ public final class ServerProcessFinder {
         }
         Path file = configured.file().toAbsolutePath().normalize();
         return ProcessHandle.allProcesses()
-                .filter(process -> {
-                    List<String> arguments = arguments(process);
-                    return arguments.stream().anyMatch(ServerProcessFinder::namesMainClass)
-                            && file.equals(lastArgument(process.pid(), arguments));
-                })
+                .filter(process -> isServerWith(file, process))
                 .findFirst();
     }
 
-    private static @Nullable Path lastArgument(long pid, List<String> arguments) {
+    private static boolean isServerWith(Path file, ProcessHandle process) {
+        List<String> arguments = arguments(process);
         try {
-            return resolve(pid, arguments.getLast());
+            return arguments.stream().anyMatch(ServerProcessFinder::namesMainClass)
+                    && file.equals(resolve(process.pid(), arguments.getLast()));
         } catch (IOException | InvalidPathException ignored) {
-            return null;
+            return false;
         }
     }
 

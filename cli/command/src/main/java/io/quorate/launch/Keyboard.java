@@ -38,8 +38,7 @@ final class Keyboard {
     }
 
     static boolean isQuit(String line) {
-        String word = line.strip();
-        return word.equals("quit") || word.equals("exit") || word.equals("q");
+        return line.strip().matches("quit|exit|q");
     }
 
     static Request parse(String line, int servers) {

@@ -5,7 +5,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -63,10 +62,8 @@ final class LogFollower {
     /// The end of the log, to explain why a server has ended.
     List<String> lastLines(int count) {
         try {
-            List<String> all = new ArrayList<>(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList());
-            return List.copyOf(all.subList(Math.max(0, all.size() - count), all.size()));
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return text.lines().skip(Math.max(0, text.lines().count() - count)).toList();
         } catch (IOException e) {
             return List.of();
         }

@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.launch.ServerStatus.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,25 +33,21 @@ final class NextSteps {
 
     /// Start what was stopped, or kill the leader: both show an election.
     private static String command(List<ServerStatus> statuses) {
-        for (int id = 1; id <= statuses.size(); id++) {
-            ServerStatus.State state = statuses.get(id - 1).state();
-            if (state == ServerStatus.State.STOPPED || state == ServerStatus.State.DOWN) {
-                return "Type 'start " + id + "' and Enter to start server " + id + " again. ";
-            }
+        int down = firstIn(statuses, State.STOPPED, State.DOWN);
+        if (down > 0) {
+            return "Type 'start " + down + "' and Enter to start server " + down + " again. ";
         }
-        for (int id = 1; id <= statuses.size(); id++) {
-            if (statuses.get(id - 1).state() == ServerStatus.State.LEADING) {
-                return "Type 'kill " + id + "' and Enter to kill the leader" + handOver(statuses) + ". ";
-            }
-        }
-        return "";
+        int leader = firstIn(statuses, State.LEADING);
+        int follower = firstIn(statuses, State.FOLLOWING);
+        String handOver = follower == 0 ? "" : ", or 'leader " + follower + "' to make it hand over";
+        return leader == 0 ? "" : "Type 'kill " + leader + "' and Enter to kill the leader" + handOver + ". ";
     }
 
-    private static String handOver(List<ServerStatus> statuses) {
+    /// The id of the first server in one of these states; 0 if there is none.
+    private static int firstIn(List<ServerStatus> statuses, State... states) {
         return IntStream.rangeClosed(1, statuses.size())
-                .filter(id -> statuses.get(id - 1).state() == ServerStatus.State.FOLLOWING)
-                .mapToObj(id -> ", or 'leader " + id + "' to make it hand over")
+                .filter(id -> List.of(states).contains(statuses.get(id - 1).state()))
                 .findFirst()
-                .orElse("");
+                .orElse(0);
     }
 }

@@ -4,34 +4,24 @@ import io.quorate.probe.RunningServer;
 
 /// Whether Apache's servers are replaced by Quorate's, or Quorate's by Apache's.
 enum Direction {
-    TO_QUORATE("apache", "quorate", "Quorate"),
-    BACK("quorate", "apache", "Apache ZooKeeper");
-
-    private final String fromWord;
-    private final String toWord;
-    private final String toName;
-
-    Direction(String fromWord, String toWord, String toName) {
-        this.fromWord = fromWord;
-        this.toWord = toWord;
-        this.toName = toName;
-    }
+    TO_QUORATE,
+    BACK;
 
     String stop() {
-        return fromWord + ".stop";
+        return opposite().toWord() + ".stop";
     }
 
     String start() {
-        return toWord + ".start";
+        return toWord() + ".start";
     }
 
     /// The command that prints the version to be started.
     String version() {
-        return toWord + ".version";
+        return toWord() + ".version";
     }
 
     String toWord() {
-        return toWord;
+        return this == TO_QUORATE ? "quorate" : "apache";
     }
 
     /// The Java that the new servers need.
@@ -40,7 +30,7 @@ enum Direction {
     }
 
     String toName() {
-        return toName;
+        return this == TO_QUORATE ? "Quorate" : "Apache ZooKeeper";
     }
 
     Direction opposite() {

@@ -63,7 +63,8 @@ record MachineCheck(MigrationPlan plan, Direction direction, EnsembleStatus ense
                     "the plan",
                     "Nobody has looked whether " + direction.toName() + " is installed and finds " + direction.java()
                             + " on the machines of " + String.join("; ", unasked) + ".",
-                    "Add to the plan: " + direction.version() + "=" + PlanDraft.command(direction.toWord(), "version"));
+                    "Add to the plan: " + direction.version() + "=" + PlanDraft.script(direction.toWord())
+                            + " version");
         }
     }
 

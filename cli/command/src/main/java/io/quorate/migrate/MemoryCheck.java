@@ -31,10 +31,10 @@ final class MemoryCheck {
             ConfiguredServer configured = server.readConfig().orElse(null);
             long limitBytes = configured == null ? -1 : configured.number("memoryLimitBytes", -1);
             if (limitBytes > 0 && !running.is("observer")) {
-                checkLimit(server, limitBytes, contents.get(), findings);
+                checkLimit(limitBytes, contents.get(), findings.at(server.name()));
             }
             OptionalLong heap = heapBytes.isPresent() ? heapBytes : expectedHeap(plan, configured, running);
-            checkHeap(server, heap, limitBytes >= 0, contents.get(), findings);
+            checkHeap(heap, limitBytes >= 0, contents.get(), findings.at(server.name()));
         }
     }
 
@@ -50,10 +50,9 @@ final class MemoryCheck {
                 : HeapCheck.heapOf(running);
     }
 
-    private static void checkLimit(Planned server, long limitBytes, Contents contents, Findings findings) {
+    private static void checkLimit(long limitBytes, Contents contents, Findings.Place findings) {
         if (!new MemoryLimit(limitBytes).leavesRoomFor(contents.memoryBytes())) {
             findings.error(
-                    server.name(),
                     "Its memoryLimitBytes is " + limitBytes + ", and the data take about " + contents.memoryBytes()
                             + " bytes: writes that add data would soon fail.",
                     "Remove the key, or set it to "
@@ -63,10 +62,9 @@ final class MemoryCheck {
 
     /// @param hasChosenLimit whether the operator has set the limit, and so has decided how full the heap may get
     private static void checkHeap(
-            Planned server, OptionalLong heap, boolean hasChosenLimit, Contents contents, Findings findings) {
+            OptionalLong heap, boolean hasChosenLimit, Contents contents, Findings.Place findings) {
         if (heap.isEmpty()) {
             findings.note(
-                    server.name(),
                     "Its heap is unknown; " + contents.text() + ".",
                     "Allow the four-letter word envi, or name the heap of the new servers with --heap.");
         } else if (!contents.fitsInto(heap.getAsLong())) {
@@ -74,9 +72,9 @@ final class MemoryCheck {
                     "Its heap would be " + HeapCheck.megabytes(heap.getAsLong()) + " MB, and " + contents.text() + ".";
             String remedy = contents.remedy() + " If this command cannot see that setting, name it with --heap.";
             if (hasChosenLimit) {
-                findings.warning(server.name(), what, remedy);
+                findings.warning(what, remedy);
             } else {
-                findings.error(server.name(), what, remedy);
+                findings.error(what, remedy);
             }
         }
     }

@@ -135,7 +135,7 @@ public final class MigrateCommand extends Subcommand {
             return migrate(plan, direction(), configuration, probe);
         } catch (MigrationAborted aborted) {
             say("");
-            FindingsReport.wrapped("Stopped: " + aborted.sentences()).forEach(this::say);
+            FindingsReport.wrapped("Stopped: " + aborted.getMessage()).forEach(this::say);
             return 1;
         } catch (IOException failure) {
             return fail(1, "Stopped: cannot use a file: " + failure + ".");

@@ -149,7 +149,7 @@ record Migration(
         try {
             run(server, direction.stop());
         } catch (MigrationAborted nothingRuns) {
-            say.accept("  " + nothingRuns.sentences());
+            say.accept("  " + nothingRuns.getMessage());
         }
     }
 
@@ -171,7 +171,7 @@ record Migration(
             run(server, direction.stop());
         } catch (MigrationAborted aborted) {
             throw new MigrationAborted(
-                    aborted.sentences() + " " + server.name() + " may still be running: check it. To continue as"
+                    aborted.getMessage() + " " + server.name() + " may still be running: check it. To continue as"
                             + " before, start it again"
                             + how(server, direction.opposite().start()) + ".");
         }
@@ -203,7 +203,7 @@ record Migration(
                 run(server, direction.start());
             }
         } catch (MigrationAborted aborted) {
-            throw new MigrationAborted(aborted.sentences() + " " + back);
+            throw new MigrationAborted(aborted.getMessage() + " " + back);
         }
         EnsembleStatus serving = await(
                 server.name() + " was started and does not serve",

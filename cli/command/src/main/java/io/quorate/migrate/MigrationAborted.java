@@ -7,8 +7,4 @@ final class MigrationAborted extends Exception {
     MigrationAborted(String sentences) {
         super(sentences);
     }
-
-    String sentences() {
-        return String.valueOf(getMessage());
-    }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -70,20 +69,18 @@ record OperatorCommands(Consumer<String> say) {
         if (config == null) {
             throw new MigrationAborted(server.name() + " has no configuration here, so its process is not known.");
         }
-        Optional<ProcessHandle> process = ServerProcessFinder.process(ConfiguredServer.read(config, null, null));
-        if (process.isEmpty()) {
+        ProcessHandle process = ServerProcessFinder.process(ConfiguredServer.read(config, null, null))
+                .orElseThrow(() -> new MigrationAborted(
+                        "The process of " + server.name() + " was not found: does it run on this machine?"));
+        say.accept("  stopping process " + process.pid());
+        if (!process.destroy()) {
             throw new MigrationAborted(
-                    "The process of " + server.name() + " was not found: does it run on this machine?");
-        }
-        say.accept("  stopping process " + process.get().pid());
-        if (!process.get().destroy()) {
-            throw new MigrationAborted(
-                    "Process " + process.get().pid() + " cannot be stopped: does it belong to another user?");
+                    "Process " + process.pid() + " cannot be stopped: does it belong to another user?");
         }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (process.get().isAlive()) {
+        while (process.isAlive()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new MigrationAborted("Process " + process.get().pid() + " was sent TERM and still runs.");
+                throw new MigrationAborted("Process " + process.pid() + " was sent TERM and still runs.");
             }
             Thread.sleep(100);
         }

@@ -41,36 +41,36 @@ final class PlanDraft {
     }
 
     static List<String> lines(MigrationPlan plan) {
-        List<String> lines = new ArrayList<>();
-        lines.add(
-                "# The servers by their ids (myid), at their client ports, and a copy of the zoo.cfg of each, here on this");
-        lines.add("# machine.");
+        StringBuilder servers = new StringBuilder();
         for (Planned server : plan.servers()) {
-            lines.add("server." + server.id() + "=" + server.address());
-            Path config = server.config();
-            lines.add((config == null ? "#" : "") + "server." + server.id() + ".config="
-                    + (config == null ? "zk" + server.id() + ".cfg" : config));
+            String key = "server." + server.id();
+            String config = server.config() == null
+                    ? "#" + key + ".config=zk" + server.id() + ".cfg"
+                    : key + ".config=" + server.config();
+            servers.append(key + "=" + server.address() + "\n" + config + "\n");
         }
-        lines.add("");
-        lines.add(
-                "# How they are stopped and started; {host}, {port}, {id} and {config} are filled in. A command for one");
-        lines.add("# server only is written as server.1.apache.stop=...");
-        for (String whose : List.of("apache", "quorate")) {
-            lines.add(whose + ".stop=" + command(whose, "stop"));
-            lines.add(whose + ".start=" + command(whose, "start"));
-        }
-        lines.add("");
-        lines.add(
-                "# Used only for checks before the start: installed versions, clocks, and connections between the servers.");
-        lines.add("quorate.version=" + command("quorate", "version"));
-        lines.add("apache.version=" + command("apache", "version"));
-        lines.add(MigrationPlan.SHELL + "=ssh {host}");
-        return lines;
+        String text = """
+            # The servers by their ids (myid), at their client ports, and a copy of the zoo.cfg of each, here on this
+            # machine.
+            %1$s
+            # How they are stopped and started; {host}, {port}, {id} and {config} are filled in. A command for one
+            # server only is written as server.1.apache.stop=...
+            apache.stop=%2$s stop
+            apache.start=%2$s start
+            quorate.stop=%3$s stop
+            quorate.start=%3$s start
+
+            # Used only for checks before the start: installed versions, clocks, and connections between the servers.
+            quorate.version=%3$s version
+            apache.version=%2$s version
+            shell=ssh {host}
+            """.formatted(servers, script("apache"), script("quorate"));
+        return text.lines().toList();
     }
 
     /// For an archive that was unpacked into `/opt`.
-    static String command(String whose, String action) {
+    static String script(String whose) {
         String home = whose.equals("apache") ? "zookeeper" : "quorate";
-        return "ssh {host} /opt/" + home + "/bin/zkServer.sh " + action;
+        return "ssh {host} /opt/" + home + "/bin/zkServer.sh";
     }
 }

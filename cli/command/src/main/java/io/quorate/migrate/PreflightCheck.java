@@ -60,20 +60,20 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
             if (config == null) {
                 continue;
             }
+            Findings.Place file = findings.at(config);
             if (!Files.isReadable(config)) {
-                findings.error(
-                        config, "It cannot be read; it was to be the configuration of " + server.name() + ".", "");
+                file.error("It cannot be read; it was to be the configuration of " + server.name() + ".", "");
                 continue;
             }
             ConfiguredServer configured = ConfiguredServer.read(config, null, null);
             configurations.add(configured);
-            buffer(config, configured);
+            buffer(configured, file);
             if (direction == Direction.TO_QUORATE) {
-                supported(server, config, configured);
+                supported(server, config, configured, file);
             } else {
-                knownToApache(config, configured);
+                knownToApache(configured, file);
             }
-            same(server, config, configured);
+            same(server, configured, file);
         }
         if (configurations.isEmpty() && direction == Direction.TO_QUORATE) {
             findings.warning(
@@ -85,7 +85,8 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
     }
 
     /// Reads the configuration as a server would. The directories of other machines are replaced by temporary ones.
-    private void supported(Planned server, Path config, ConfiguredServer configured) throws IOException {
+    private void supported(Planned server, Path config, ConfiguredServer configured, Findings.Place file)
+            throws IOException {
         Path stage = Files.createTempDirectory("quorate-migrate");
         try {
             Files.writeString(stage.resolve("myid"), server.id() + "\n");
@@ -107,35 +108,32 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
                     StandardCharsets.ISO_8859_1);
             ForeignConfig read = ForeignConfig.read(copy, configured.flags().properties());
             if (read.jaasAssumed()) {
-                findings.note(config, ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
+                file.note(ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
             }
             for (String warning : read.config().warnings()) {
                 // `quorate doctor` reports it as a note as well.
-                findings.note(config, warning, "");
+                file.note(warning, "");
             }
         } catch (InvalidConfigException refusal) {
-            findings.error(
-                    config,
+            file.error(
                     "A server of Quorate would not start: " + refusal.getMessage() + ".",
                     "Change it on all servers first, or stay with Apache's.");
         } finally {
             LocalFiles.deleteAll(stage);
         }
         if (Files.exists(config.resolveSibling("java.env"))) {
-            findings.note(
-                    config,
+            file.note(
                     "There is a java.env beside it.",
                     "Run 'quorate doctor " + config
                             + "' on its machine: it knows the options that Java no longer has.");
         }
     }
 
-    private void knownToApache(Path config, ConfiguredServer configured) {
+    private void knownToApache(ConfiguredServer configured, Findings.Place file) {
         for (String key : JVM_ONLY_KEYS) {
             if (configured.entries().containsKey(key)
                     && !(key.equals("jute.maxbuffer") && configured.isBufferOnlyInFile())) {
-                findings.warning(
-                        config,
+                file.warning(
                         key + " is set in the file, where Apache's servers do not read it.",
                         "Pass it to them as -D" + key + "="
                                 + configured.entries().get(key) + " (SERVER_JVMFLAGS in java.env).");
@@ -144,7 +142,7 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
     }
 
     /// Quorate's servers read `jute.maxbuffer` from the file, Apache's do not.
-    private void buffer(Path config, ConfiguredServer configured) {
+    private void buffer(ConfiguredServer configured, Findings.Place file) {
         if (!configured.isBufferOnlyInFile()) {
             return;
         }
@@ -156,17 +154,16 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
                         + " it cannot read are refused."
                 : " is set in the file, where Apache's servers do not read it: they would not start on larger txns"
                         + " and znodes, nor follow a leader that has them.";
-        findings.warning(config, "jute.maxbuffer=" + value + what, remedy);
+        file.warning("jute.maxbuffer=" + value + what, remedy);
     }
 
-    private void same(Planned server, Path config, ConfiguredServer configured) {
+    private void same(Planned server, ConfiguredServer configured, Findings.Place file) {
         RunningServer running = ensemble.of(server);
         for (String key : List.of("clientPort", "tickTime", "initLimit", "syncLimit")) {
             String there = running.setting(key).orElse("");
             String here = configured.entries().getOrDefault(key, "");
             if (!there.isEmpty() && !here.isEmpty() && !there.equals(here)) {
-                findings.warning(
-                        config,
+                file.warning(
                         key + " is " + here + " in it, and " + there + " on the running " + server.name() + ".",
                         "Is it the right file? Change one thing at a time.");
             }

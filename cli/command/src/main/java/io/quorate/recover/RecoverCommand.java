@@ -76,7 +76,9 @@ public final class RecoverCommand extends Subcommand {
             if (config == null) {
                 throw new CommandException(server.configError().orElse(file + " cannot be read."));
             }
-            checkHasFiles(config);
+            if (!Files.isDirectory(config.directories().snapshots())) {
+                throw noData(config.directories().snapshots() + " does not exist");
+            }
             try (Survivor survivor = open(config)) {
                 return recover(server, config, survivor);
             } finally {
@@ -84,13 +86,6 @@ public final class RecoverCommand extends Subcommand {
             }
         } catch (IOException e) {
             return fail(1, "Cannot use the files of " + file + ": " + e);
-        }
-    }
-
-    private static void checkHasFiles(ServerConfig config) {
-        Path snapshots = config.directories().snapshots();
-        if (!Files.isDirectory(snapshots)) {
-            throw noData(snapshots + " does not exist");
         }
     }
 

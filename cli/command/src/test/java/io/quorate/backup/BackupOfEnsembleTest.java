@@ -56,6 +56,17 @@ final class BackupOfEnsembleTest {
         return Tool.backup(archive(), "--server", servers.address()).succeeded();
     }
 
+    private void startWithBackupOfApp(String settings) throws Exception {
+        start(settings);
+        Stat _ = create("/app");
+        String _ = backUp();
+    }
+
+    private String refusal(Object moment) {
+        return Tool.restore(archive(), "--at", moment, "--to", directory.resolve("x"))
+                .refused();
+    }
+
     private Tree restored(Object moment) {
         Path target = directory.resolve("restored" + restores++);
         String _ = Tool.restore(archive(), "--at", moment, "--to", target).succeeded();
@@ -146,16 +157,12 @@ final class BackupOfEnsembleTest {
 
     @Test
     void whatTheLeaderDoesNotSendIsAGap() throws Exception {
-        start("forceSnapshotSync=true");
-        Stat _ = create("/app");
-        String _ = backUp();
+        startWithBackupOfApp("forceSnapshotSync=true");
         Instant time = writeAndDeleteAll(1);
 
         assertThat(backUp()).contains("chapter-2 begins. The time in between cannot be restored.");
 
-        assertThat(Tool.restore(archive(), "--at", time, "--to", directory.resolve("x"))
-                        .refused())
-                .contains("is in a gap of the backup. The nearest moments are ");
+        assertThat(refusal(time)).contains("is in a gap of the backup. The nearest moments are ");
         // The second chapter has a snapshot and no txn.
         assertThat(restored(Instant.now().plusSeconds(60)).find("/app")).isNull();
     }
@@ -187,16 +194,12 @@ final class BackupOfEnsembleTest {
         assertThat(backUp()).contains("does not continue", "chapter-2 begins");
         String _ = Tool.backup("verify", archive()).succeeded();
         assertThat(restored("end").find("/other")).isNotNull();
-        assertThat(Tool.restore(archive(), "--at", new Zxid(first.getCzxid() + 1), "--to", directory.resolve("x"))
-                        .refused())
-                .contains("twice: in chapter-1", "Name a time.");
+        assertThat(refusal(new Zxid(first.getCzxid() + 1))).contains("twice: in chapter-1", "Name a time.");
     }
 
     @Test
     void theTimeThatARestoreHasUndoneIsNotTakenForQuiet() throws Exception {
-        start("");
-        Stat _ = create("/app");
-        String _ = backUp();
+        startWithBackupOfApp("");
         Instant undone = Instant.ofEpochMilli(create("/lost").getCtime());
         servers.stop();
         for (int id : ThreeServers.IDS) {
@@ -209,16 +212,12 @@ final class BackupOfEnsembleTest {
         String _ = Tool.backup(archive(), "--config", servers.config(servers.leader()))
                 .succeeded();
 
-        assertThat(Tool.restore(archive(), "--at", undone, "--to", directory.resolve("x"))
-                        .refused())
-                .contains("is in a gap");
+        assertThat(refusal(undone)).contains("is in a gap");
     }
 
     @Test
     void damageIsToldAndTheNextBackupBeginsAnew() throws Exception {
-        start("");
-        Stat _ = create("/app");
-        String _ = backUp();
+        startWithBackupOfApp("");
         for (int i = 0; i < 2; i++) {
             Stat _ = create("/app/" + i);
             String _ = backUp();
@@ -240,9 +239,7 @@ final class BackupOfEnsembleTest {
 
     @Test
     void aBackupThatFollowsGoesOnOverAnElectionAndAFullChapter() throws Exception {
-        start("");
-        Stat _ = create("/app");
-        String _ = backUp();
+        startWithBackupOfApp("");
         Thread follower = Thread.ofPlatform()
                 .start(() -> Tool.backup(archive(), "--config", servers.config(1), "--follow", "--chapter-size", 10));
         Instant time;
@@ -267,9 +264,7 @@ final class BackupOfEnsembleTest {
     /// The first log file of an ensemble does not say what came before it, as those of ZooKeeper do not.
     @Test
     void whatTheLeaderCannotProveComesFromTheLocalLog() throws Exception {
-        start("");
-        Stat _ = create("/app");
-        String _ = backUp();
+        startWithBackupOfApp("");
         Instant time = writeAndDeleteAll(MUCH);
         servers.stop();
         servers.start();

@@ -3,10 +3,8 @@ package io.quorate.doctor;
 import static io.quorate.doctor.ServerFiles.like;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.installation.ConfiguredServer;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,13 +77,11 @@ final class ApacheDataFindingsTest {
     }
 
     private void epochs(long epoch) throws IOException {
-        for (String name : List.of("acceptedEpoch", "currentEpoch")) {
-            Files.writeString(files().resolve(name), Long.toString(epoch), StandardCharsets.US_ASCII);
-        }
+        new ServerFiles(temporary).epochs(Long.toString(epoch), Long.toString(epoch));
     }
 
     private List<String> found() throws InterruptedException {
-        return ServerFiles.sentences(ServerFiles.run(ConfiguredServer.of(temporary, null)));
+        return ServerFiles.sentences(new ServerFiles(temporary).run());
     }
 
     @Test
@@ -131,7 +127,7 @@ final class ApacheDataFindingsTest {
         assertThat(found())
                 .satisfiesExactly(like("WARNING log.100000001: The log in it ends at 0x100000007 and"
                         + " does not lead to the snapshot" + " at 0x200000003*"));
-        ServerFiles.repair(ServerFiles.run(ConfiguredServer.of(temporary, null)));
+        ServerFiles.repair(new ServerFiles(temporary).run());
         assertThat(found()).isEmpty();
         try (Opened log = open()) {
             DataTree read = new DataTree();
@@ -187,7 +183,7 @@ final class ApacheDataFindingsTest {
             file.write(new byte[200]);
         }
         assertThat(found()).anySatisfy(like("*so a txn may be missing*"));
-        ServerFiles.repair(ServerFiles.run(ConfiguredServer.of(temporary, null)));
+        ServerFiles.repair(new ServerFiles(temporary).run());
         assertThat(found()).anySatisfy(like("*so a txn may be missing*"));
         assertThat(cut).exists();
     }

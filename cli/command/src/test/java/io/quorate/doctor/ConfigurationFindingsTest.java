@@ -180,8 +180,8 @@ final class ConfigurationFindingsTest {
     @Test
     void myidIsWrittenIfTheOperatorSaysWhichServerThisIs() throws Exception {
         Path file = write("a", USUAL + THREE, "");
-        Findings findings = new Doctor(List.of(ConfiguredServer.read(file, null, null)), List.of(), OptionalLong.of(2))
-                .run(Probe.PLAIN)
+        var configurations = List.of(ConfiguredServer.read(file, null, null));
+        Findings findings = Doctor.examine(configurations, OptionalLong.of(2), List.of(), Probe.PLAIN)
                 .findings();
         ServerFiles.repair(findings);
         assertThat(file.resolveSibling("data").resolve("myid")).hasContent("2");

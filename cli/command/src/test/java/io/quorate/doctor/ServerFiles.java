@@ -127,8 +127,7 @@ final class ServerFiles {
     }
 
     static Findings run(ConfiguredServer... configurations) throws InterruptedException {
-        return new Doctor(Arrays.asList(configurations), List.of(), OptionalLong.empty())
-                .run(Probe.PLAIN)
+        return Doctor.examine(Arrays.asList(configurations), OptionalLong.empty(), List.of(), Probe.PLAIN)
                 .findings();
     }
 

@@ -1,7 +1,5 @@
 package io.quorate.doctor.checks;
 
-import java.util.Locale;
-
 /// Formats sizes in bytes.
 public final class ByteSize {
     /// The default of the start scripts.
@@ -19,6 +17,6 @@ public final class ByteSize {
         if (bytes < 10L << 30) {
             return (bytes >> 20) + " MB";
         }
-        return String.format(Locale.ROOT, "%d GB", bytes >> 30);
+        return (bytes >> 30) + " GB";
     }
 }

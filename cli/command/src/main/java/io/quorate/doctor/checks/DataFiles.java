@@ -53,11 +53,7 @@ public record DataFiles(
 
     /// The last zxid of the history.
     Zxid end() {
-        Zxid end = base();
-        for (LogSummary log : logs) {
-            end = Zxid.max(end, log.last().orElse(Zxid.ZERO));
-        }
-        return end;
+        return logs.stream().flatMap(log -> log.last().stream()).reduce(base(), Zxid::max);
     }
 
     boolean isNewest(LogSummary log) {
@@ -66,12 +62,7 @@ public record DataFiles(
 
     /// Whether a start reads this file: it may contain txns after the newest good snapshot.
     boolean isNeeded(LogSummary log) {
-        int first = 0;
-        for (int i = 0; i < logs.size(); i++) {
-            if (logs.get(i).nameZxid().isAtMost(base().next())) {
-                first = i;
-            }
-        }
-        return logs.indexOf(log) >= first;
+        return logs.subList(logs.indexOf(log) + 1, logs.size()).stream()
+                .allMatch(later -> later.nameZxid().isAfter(base().next()));
     }
 }

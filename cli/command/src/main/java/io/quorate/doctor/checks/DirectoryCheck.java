@@ -38,8 +38,8 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
         boolean made = configured.setting("datadir.autocreate", "true").equalsIgnoreCase("true");
         boolean all = true;
         for (Path directory : Stream.of(data, log).distinct().toList()) {
+            all &= Files.isDirectory(directory) && Files.isReadable(directory);
             if (!Files.exists(directory)) {
-                all = false;
                 String elsewhere = directory.isAbsolute()
                         ? ""
                         : " (seen from " + Path.of("").toAbsolutePath() + ")";
@@ -55,10 +55,8 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                             "Create it, or correct the configuration.");
                 }
             } else if (!Files.isDirectory(directory)) {
-                all = false;
                 findings.error(directory, "It is not a directory.", "Correct the configuration.");
             } else if (!Files.isReadable(directory)) {
-                all = false;
                 findings.error(directory, "You cannot read it.", "Run this command as the user of the server.");
             }
         }
@@ -71,9 +69,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
             findings.warning(folder, "Everybody on this machine may change what is in it.", "chmod 750 " + folder);
         }
         List<Path> foreign = new ArrayList<>();
-        if (FileOwners.ownerLacksAccess(folder)) {
-            keptOut(folder);
-        }
+        ownerAccess(folder);
         if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
             return;
         }
@@ -82,9 +78,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
             if (!FileOwners.owner(file).equals(owner)) {
                 foreign.add(file);
             }
-            if (FileOwners.ownerLacksAccess(file)) {
-                keptOut(file);
-            }
+            ownerAccess(file);
         }
         if (!foreign.isEmpty()) {
             String more = foreign.size() == 1 ? "" : " and " + (foreign.size() - 1) + " more";
@@ -96,8 +90,10 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
         }
     }
 
-    private void keptOut(Path path) {
-        findings.repairable(Severity.ERROR, path, "Its owner cannot read and write it.", new Repair.Permit(path));
+    private void ownerAccess(Path path) {
+        if (FileOwners.ownerLacksAccess(path)) {
+            findings.repairable(Severity.ERROR, path, "Its owner cannot read and write it.", new Repair.Permit(path));
+        }
     }
 
     private void leftovers(Path folder) throws IOException {

@@ -6,9 +6,7 @@ import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.command.ConditionQuery;
 import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
-import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
-import io.quorate.installation.ServerRelease;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
@@ -27,10 +25,6 @@ import java.util.stream.Collectors;
 /// What a server reports as a condition is left to {@link ConditionFindings}. Conditions begin after a delay, but an
 /// error here decides the exit code at once: so such a check is skipped only after its condition has begun.
 public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServer> serving, Findings findings) {
-    private static final double SLOW_MEAN_MILLIS = 100;
-    private static final double SLOW_MAX_MILLIS = 10_000;
-    private static final long MANY_WAITING = 500;
-    private static final double MAX_DESCRIPTORS = 0.85;
 
     /// Settings that must be the same on all servers.
     private static final List<String> SHARED =
@@ -60,7 +54,7 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
         ensemble.identities();
         ensemble.lists(configurations);
         ensemble.digests();
-        ensemble.servers.forEach(ensemble::health);
+        servers.forEach(server -> new ServerHealthCheck(server, findings.at(server.name())).check());
     }
 
     private String all() {
@@ -184,10 +178,9 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                                 + " others are in step.",
                         "Look at the servers that are missing: one more failure may stop everything.");
             }
-            OptionalDouble pending = server.metric("pending_syncs");
-            if (pending.isPresent() && pending.getAsDouble() > 0) {
-                findings.note(
-                        server.name(), (long) pending.getAsDouble() + " syncs of clients wait for an answer.", "");
+            long pending = (long) server.metric("pending_syncs").orElse(0);
+            if (pending > 0) {
+                findings.note(server.name(), pending + " syncs of clients wait for an answer.", "");
             }
         }
         TreeSet<Long> epochs = new TreeSet<>();
@@ -298,72 +291,6 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                                     + " aside and start it: it gets the tree from the leader.");
                 }
             });
-        }
-    }
-
-    private void health(RunningServer server) {
-        List<Double> latencies = server.latencies();
-        if (latencies.size() == 3) {
-            if (latencies.get(1) > SLOW_MEAN_MILLIS) {
-                findings.warning(
-                        server.name(),
-                        "Requests take " + latencies.get(1).longValue() + " ms on average.",
-                        "Look at the disk under the txn log first, then at pauses of the JVM.");
-            } else if (latencies.get(2) > SLOW_MAX_MILLIS) {
-                findings.note(
-                        server.name(),
-                        "One request took " + latencies.get(2).longValue() + " ms.",
-                        "Sessions shorter than that may have ended then.");
-            }
-        }
-        if (server.outstanding().orElse(0) > MANY_WAITING) {
-            findings.warning(
-                    server.name(),
-                    server.outstanding().getAsLong() + " requests wait to be done.",
-                    "It is overloaded, or waits for its disk or its leader.");
-        }
-        if (!server.isQuorate()) {
-            counted(server, "digest_mismatches_count", "txns left a tree that was not the leader's", Severity.ERROR);
-        }
-        counted(server, "unrecoverable_error_count", "times it met what it could not go on after", Severity.ERROR);
-        if (!ConditionQuery.wereReported(server)) {
-            counted(
-                    server,
-                    "fsync_threshold_exceed_count",
-                    "flushes of the log took longer than a second",
-                    Severity.NOTE);
-        }
-        long open = (long) server.metric("open_file_descriptor_count").orElse(-1);
-        long most = (long) server.metric("max_file_descriptor_count").orElse(0);
-        long refused =
-                (long) server.metric("connections_closed_too_few_descriptors").orElse(0);
-        if (open >= 0 && most > 0 && (refused > 0 || open > most * MAX_DESCRIPTORS)) {
-            findings.warning(
-                    server.name(),
-                    "It has " + open + " of at most " + most
-                            + " files and connections open"
-                            + (refused == 0 ? "." : ", and has refused " + refused + " clients to keep some free."),
-                    "Raise the limit (ulimit -n), or find the client that opens so many.");
-        }
-        Optional<String> version = server.version();
-        if (version.isPresent() && ServerRelease.isApacheBefore(version.get(), "3.9.4")) {
-            findings.note(
-                    server.name(),
-                    "It is Apache ZooKeeper " + version.get()
-                            + "; 3.9.4 notices holes in logs that older ones pass on.",
-                    "Upgrade it, in any case before it is in one ensemble with Quorate.");
-        }
-    }
-
-    private void counted(RunningServer server, String key, String what, Severity severity) {
-        OptionalDouble count = server.metric(key);
-        if (count.isPresent() && count.getAsDouble() > 0) {
-            String sentence = "Since its start " + (long) count.getAsDouble() + " " + what + ".";
-            if (severity == Severity.ERROR) {
-                findings.error(server.name(), sentence, "Its log says which and when.");
-            } else {
-                findings.note(server.name(), sentence, "A disk of its own for the txn log makes them rarer.");
-            }
         }
     }
 }

@@ -10,21 +10,19 @@ import io.quorate.storage.snapshot.SnapshotSummary;
 import java.util.List;
 
 /// Checks that each snapshot can be read, and that the log continues the newest one.
-public final class SnapshotCheck {
+public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findings findings) {
     private static final int MANY = 20;
 
-    private SnapshotCheck() {}
-
-    public static void check(ConfiguredServer configured, DataFiles folder, Findings findings) {
+    public void check() {
         for (SnapshotSummary snapshot : folder.snapshots()) {
             if (!snapshot.isUsable()) {
-                bad(snapshot, folder, findings);
+                bad(snapshot);
             }
         }
         if (folder.snapshots().isEmpty() && !folder.logs().isEmpty()) {
-            withoutSnapshot(folder, findings);
+            withoutSnapshot();
         }
-        folder.newestGood().ifPresent(newest -> logBehind(newest, folder, findings));
+        folder.newestGood().ifPresent(this::logBehind);
         long heap = configured.flags().heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
         folder.newestGood()
                 .filter(newest -> newest.sizeBytes() > heap / 4)
@@ -33,10 +31,10 @@ public final class SnapshotCheck {
                         "It has " + ByteSize.text(newest.sizeBytes()) + ", and the heap may grow to "
                                 + ByteSize.text(heap) + ": in memory the same data take two to four times as much.",
                         "Set a larger heap (ZK_SERVER_HEAP in zookeeper-env.sh)."));
-        many(configured, folder, findings);
+        many();
     }
 
-    private static void bad(SnapshotSummary snapshot, DataFiles folder, Findings findings) {
+    private void bad(SnapshotSummary snapshot) {
         boolean onlyOnes = folder.newestGood().isEmpty();
         boolean newer = snapshot.zxid().isAfter(folder.base());
         if (folder.inUse() && newer && !snapshot.finished()) {
@@ -73,7 +71,7 @@ public final class SnapshotCheck {
         }
     }
 
-    private static void withoutSnapshot(DataFiles folder, Findings findings) {
+    private void withoutSnapshot() {
         LogSummary first = folder.logs().getFirst();
         boolean whole = first.first().map(zxid -> zxid.counter() == 1).orElse(false);
         findings.error(
@@ -88,7 +86,7 @@ public final class SnapshotCheck {
     }
 
     /// A snapshot that was written while the server applied txns contains the last zxid at its end.
-    private static void logBehind(SnapshotSummary newest, DataFiles folder, Findings findings) {
+    private void logBehind(SnapshotSummary newest) {
         Zxid reaches = newest.highestZxid();
         if (reaches.isAfter(newest.zxid()) && !reaches.isEpochStart() && reaches.isAfter(folder.end())) {
             findings.error(
@@ -101,7 +99,7 @@ public final class SnapshotCheck {
         }
     }
 
-    private static void many(ConfiguredServer configured, DataFiles folder, Findings findings) {
+    private void many() {
         List<SnapshotSummary> snapshots = folder.snapshots();
         boolean purged = !configured.setting("autopurge.purgeInterval", "0").matches("0+\\D*");
         long bytes = snapshots.stream().mapToLong(SnapshotSummary::sizeBytes).sum()

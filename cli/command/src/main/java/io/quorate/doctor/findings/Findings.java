@@ -49,15 +49,11 @@ public final class Findings {
     }
 
     public boolean hasErrors() {
-        return count(Severity.ERROR) > 0;
+        return all.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
     }
 
     /// Notes do not count.
     public boolean hasProblems() {
-        return count(Severity.NOTE) < all.size();
-    }
-
-    private long count(Severity severity) {
-        return all.stream().filter(finding -> finding.severity() == severity).count();
+        return all.stream().anyMatch(finding -> finding.severity() != Severity.NOTE);
     }
 }

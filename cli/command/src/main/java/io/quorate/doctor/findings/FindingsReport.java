@@ -60,10 +60,7 @@ public final class FindingsReport {
 
     private static String remedy(Finding finding) {
         Repair repair = finding.repair();
-        if (repair == null) {
-            return finding.remedy();
-        }
-        return "--repair can do this: " + repair.sentence();
+        return repair == null ? finding.remedy() : "--repair can do this: " + repair.sentence();
     }
 
     /// Breaks text into lines.

@@ -12,6 +12,7 @@ import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.HeldClientsChecker;
 import io.quorate.simulation.checker.MemoryChecker;
+import io.quorate.simulation.checker.PerServer;
 import io.quorate.simulation.checker.RecoveredHistoryChecker;
 import io.quorate.simulation.checker.RejoinChecker;
 import io.quorate.simulation.checker.RosterTracker;
@@ -103,10 +104,10 @@ public final class CheckedWorld {
             listeners.add(
                     new HandOverChecker(zabChecker, world.counters()),
                     new RejoinChecker(zabChecker, setting, world.counters()),
-                    new SilenceChecker(zabChecker, setting, world.counters()),
+                    PerServer.untilItStops(id -> new SilenceChecker(id, zabChecker, setting, world.counters())),
                     zabChecker);
         }
-        listeners.add(new SessionEndCounter(world.counters()));
+        listeners.add(PerServer.untilItStops(_ -> new SessionEndCounter(world.counters())));
         reference = reference(world.config(), setting);
         if (reference.hasLocalSessions()) {
             zabChecker.expectLocalSessions();

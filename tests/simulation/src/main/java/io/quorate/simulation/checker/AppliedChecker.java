@@ -23,20 +23,20 @@ final class AppliedChecker {
 
     /// Checks a server's tree after a step.
     void stepped(TrackedServer server, Event event, Tree tree) {
-        TxnHistory before = server.applied();
+        TxnHistory before = server.applied;
         if (!tree.zxid().equals(before.zxid()) || event instanceof Event.LogTruncated) {
             TxnHistory now = proposals.require(tree.zxid(), "has a tree at", server);
             checkTree(server, now, tree);
             switch (event) {
                 case Event.LogTruncated _ -> checkOnDisk(server, now);
                 case Event.SnapshotReceived _ -> {
-                    if (!server.disk().isInstalling(now)) {
+                    if (!server.disk.isInstalling(now)) {
                         checkOnDisk(server, now);
                     }
                 }
                 default -> advanced(server, before, now);
             }
-            server.applied(now);
+            server.applied = now;
         }
         checkServing(server, before);
     }
@@ -44,10 +44,10 @@ final class AppliedChecker {
     /// The digest of a tree must equal the digest of its history.
     static void checkTree(TrackedServer server, TxnHistory txnHistory, Tree tree) {
         long digest = tree.digest().treeDigest();
-        if (digest != txnHistory.digest()) {
+        if (digest != txnHistory.digest) {
             throw Guarantee.I_PREFIX.violation(
                     "the tree of server %s at %s has digest %s, but the leader's had %s",
-                    server, txnHistory, Long.toHexString(digest), Long.toHexString(txnHistory.digest()));
+                    server, txnHistory, Long.toHexString(digest), Long.toHexString(txnHistory.digest));
         }
     }
 
@@ -68,18 +68,18 @@ final class AppliedChecker {
     }
 
     private static void checkOnDisk(TrackedServer server, TxnHistory now) {
-        if (!server.appliesAhead() && !server.disk().history().contains(now)) {
+        if (!server.appliesAhead && !server.disk.history().contains(now)) {
             throw Guarantee.I_NO_APPLY_AHEAD.violation(
                     "server %s has applied %s, which no quorum has, but its disk holds %s",
-                    server, now, server.disk().history());
+                    server, now, server.disk.history());
         }
     }
 
     // ---- serving servers
 
     private void checkServing(TrackedServer server, TxnHistory before) {
-        AppliedSequence sequence = server.sequence();
-        TxnHistory applied = server.applied();
+        AppliedSequence sequence = server.sequence;
+        TxnHistory applied = server.applied;
         if (!server.isBroadcasting()) {
             sequence.end();
             return;
@@ -99,9 +99,9 @@ final class AppliedChecker {
 
     /// Of any two serving servers, one must have applied all txns that the other has applied.
     static void checkAgreement(TrackedServer server, Collection<TrackedServer> servers) {
-        AppliedSequence sequence = server.sequence();
+        AppliedSequence sequence = server.sequence;
         for (TrackedServer other : servers) {
-            AppliedSequence others = other.sequence();
+            AppliedSequence others = other.sequence;
             if (other != server && others.isOpen() && !(sequence.has(others.last()) || others.has(sequence.last()))) {
                 throw Guarantee.I_AGREEMENT.violation(
                         "server %s has applied %s and server %s has applied %s, but neither has applied both",

@@ -53,7 +53,7 @@ final class CommitChecker {
     /// The first committed txn after the committed history `txnHistory`; null if there is none.
     @Nullable
     TxnHistory firstAfter(TxnHistory txnHistory) {
-        return txnHistory.length() < committed.size() ? committed.get(txnHistory.length()) : null;
+        return txnHistory.length < committed.size() ? committed.get(txnHistory.length) : null;
     }
 
     /// Called when a server announces that `txnHistory` is committed, or acts as if it were.
@@ -88,12 +88,12 @@ final class CommitChecker {
         if (!quorum.isQuorum(servers, server -> server.hasHeld(txnHistory))) {
             throw Guarantee.I_QUORUM_COMMIT.violation(
                     "server %s commits %s without a quorum: the disks hold %s, and the configuration is [%s]",
-                    by, txnHistory, historyChecker(), quorum.config().text());
+                    by, txnHistory, disks(), quorum.config().text());
         }
     }
 
     private void publish(TrackedServer by, TxnHistory txnHistory) {
-        txnHistory.markCommitted(by.id(), by.nowNanos());
+        txnHistory.markCommitted(by.id(), by.nowNanos);
         LoggedTxn txn = txnHistory.txn();
         if (txn.txn() instanceof Txn.CreateSession) {
             sessions.add(txn.header().session());
@@ -113,7 +113,7 @@ final class CommitChecker {
             while (!history.contains(missing.previous())) {
                 missing = missing.previous();
             }
-            throw (missing.isExposed() ? Guarantee.I_PRIMARY_INTEGRITY : Guarantee.I_DURABLE)
+            throw (missing.exposed ? Guarantee.I_PRIMARY_INTEGRITY : Guarantee.I_DURABLE)
                     .violation(
                             "server %s leads epoch %s with history %s, which lacks the committed txn %s; last committed: %s",
                             leader, leader.epoch(), history, missing, last);
@@ -134,24 +134,17 @@ final class CommitChecker {
         if (chain.active()
                 .isQuorum(
                         servers,
-                        server ->
-                                !server.isDamaged() && !server.disk().history().contains(last))) {
+                        server -> !server.isDamaged() && !server.disk.history().contains(last))) {
             throw Guarantee.I_DURABLE.violation(
                     "%s is committed, but after a change on the disk of server %s a quorum lacks it: %s",
-                    last, changed, historyChecker());
+                    last, changed, disks());
         }
     }
 
-    private String historyChecker() {
-        StringBuilder text = new StringBuilder();
-        for (TrackedServer server : servers) {
-            text.append(text.isEmpty() ? "" : ", ")
-                    .append(server)
-                    .append(": ")
-                    .append(server.disk().history())
-                    .append(server.isDamaged() ? " (damaged)" : "");
-        }
-        return text.toString();
+    private List<String> disks() {
+        return servers.stream()
+                .map(server -> server + ": " + server.disk.history() + (server.isDamaged() ? " (damaged)" : ""))
+                .toList();
     }
 
     // ---- messages to clients
@@ -183,6 +176,6 @@ final class CommitChecker {
                     "server %s sends a client zxid %s (%s), but the last committed zxid is %s",
                     server, zxid, where, last);
         }
-        txnHistory.markExposed();
+        txnHistory.exposed = true;
     }
 }

@@ -98,9 +98,7 @@ final class ConfigChainChecker {
             at = at.previous();
         }
         for (Activation activation : activations.reversed()) {
-            if (activation.isOfTxn()
-                    && activation.since().length() > 0
-                    && at.length() >= activation.since().length()) {
+            if (activation.isOfTxn() && activation.since().length > 0 && at.length >= activation.since().length) {
                 return activation.version();
             }
         }
@@ -180,7 +178,7 @@ final class ConfigChainChecker {
                             .isQuorum(
                                     servers,
                                     server -> !server.isDamaged()
-                                            && !server.disk().history().contains(activation.since()));
+                                            && !server.disk.history().contains(activation.since()));
             if (quorumLacksIt) {
                 throw Guarantee.I_CONFIG_INTERSECT.violation(
                         "after a change on the disk of server %s, a quorum of the previous configuration lacks %s",

@@ -63,9 +63,7 @@ final class ConfigFileChecker {
 
     /// Called when storage commands have completed.
     void durable(int completedCommands) {
-        for (int i = 0; i < commandsUntilDurable.size(); i++) {
-            commandsUntilDurable.set(i, commandsUntilDurable.get(i) - completedCommands);
-        }
+        commandsUntilDurable.replaceAll(commands -> commands - completedCommands);
         while (commandsUntilDurable.size() > 1 && commandsUntilDurable.get(1) <= 0) {
             commandsUntilDurable.removeFirst();
             written.removeFirst();

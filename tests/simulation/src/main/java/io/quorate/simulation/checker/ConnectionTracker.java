@@ -73,4 +73,11 @@ final class ConnectionTracker implements SimulationListener {
         Map<ConnectionId, Handshake> here = open.get(server);
         return here == null ? null : here.get(connection);
     }
+
+    /// Returns null unless the server has granted a session on this open connection.
+    @Nullable
+    SessionId sessionOn(ServerId server, ConnectionId connection) {
+        Handshake on = on(server, connection);
+        return on == null ? null : on.granted();
+    }
 }

@@ -220,7 +220,7 @@ final class DiskChecker {
     }
 
     private static boolean isLastLost(TxnHistory txnHistory, TxnHistory found) {
-        return txnHistory.length() > 0 && txnHistory.previous() == found;
+        return txnHistory.length > 0 && txnHistory.previous() == found;
     }
 
     /// Whether a crash may leave this history with these epochs. The two epoch files are written one after the

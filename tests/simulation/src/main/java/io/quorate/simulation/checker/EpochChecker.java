@@ -32,29 +32,29 @@ final class EpochChecker {
 
     /// Called when LEADERINFO is sent.
     void proposed(TrackedServer leader, long epoch) {
-        if (leader.disk().acceptedEpoch() != epoch) {
+        if (leader.disk.acceptedEpoch() != epoch) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s proposes epoch %s, but the acceptedEpoch on its disk is %s",
-                    leader, epoch, leader.disk().acceptedEpoch());
+                    leader, epoch, leader.disk.acceptedEpoch());
         }
     }
 
     /// Called before a server saves currentEpoch. A leader does that after a quorum has accepted its epoch.
     void onSaveCurrentEpoch(TrackedServer server, long epoch) {
-        if (server.state() == ServerState.LEADING && epoch > server.disk().currentEpoch()) {
-            begin(server, epoch, server.disk().pendingHistory());
+        if (server.state == ServerState.LEADING && epoch > server.disk.currentEpoch()) {
+            begin(server, epoch, server.disk.pendingHistory());
         }
     }
 
     /// Called when NEWLEADER is sent.
     void onNewLeader(TrackedServer leader, Zxid zxid) {
         long epoch = zxid.epoch();
-        if (leader.disk().currentEpoch() != epoch) {
+        if (leader.disk.currentEpoch() != epoch) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s sends NEWLEADER for epoch %s, but the currentEpoch on its disk is %s",
-                    leader, epoch, leader.disk().currentEpoch());
+                    leader, epoch, leader.disk.currentEpoch());
         }
-        begin(leader, epoch, leader.disk().pendingHistory());
+        begin(leader, epoch, leader.disk.pendingHistory());
     }
 
     private void begin(TrackedServer leader, long epoch, TxnHistory history) {
@@ -81,10 +81,10 @@ final class EpochChecker {
             throw Guarantee.I_ONE_LEADER.violation(
                     "epoch %s was led by server %s, and is now led by server %s", epoch, former, leader);
         }
-        if (leader.disk().acceptedEpoch() != epoch || leader.acknowledgedEpoch() >= epoch) {
+        if (leader.disk.acceptedEpoch() != epoch || leader.acknowledgedEpoch >= epoch) {
             throw Guarantee.I_EPOCH_FENCE.violation(
                     "server %s leads epoch %s, but has sent ACKEPOCH for %s and has acceptedEpoch %s",
-                    leader, epoch, leader.acknowledgedEpoch(), leader.disk().acceptedEpoch());
+                    leader, epoch, leader.acknowledgedEpoch, leader.disk.acceptedEpoch());
         }
         if (history.epoch() >= epoch) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
@@ -97,10 +97,10 @@ final class EpochChecker {
 
     /// Called when FOLLOWERINFO is sent.
     void onLearnerInfo(TrackedServer learner, PeerMessage.LearnerInfo info) {
-        if (info.acceptedEpoch() != learner.disk().acceptedEpoch()) {
+        if (info.acceptedEpoch() != learner.disk.acceptedEpoch()) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s reports acceptedEpoch %s, but its disk has %s",
-                    learner, info.acceptedEpoch(), learner.disk().acceptedEpoch());
+                    learner, info.acceptedEpoch(), learner.disk.acceptedEpoch());
         }
     }
 
@@ -109,12 +109,12 @@ final class EpochChecker {
     /// @param epoch the epoch in LEADERINFO
     void onAckEpoch(TrackedServer learner, long epoch, PeerMessage.AckEpoch ack) {
         boolean counts = ack.currentEpoch().isPresent();
-        if (epoch < learner.acknowledgedEpoch() || (counts && epoch == learner.acknowledgedEpoch())) {
+        if (epoch < learner.acknowledgedEpoch || (counts && epoch == learner.acknowledgedEpoch)) {
             throw Guarantee.I_EPOCH_FENCE.violation(
                     "server %s accepts epoch %s, but has already accepted %s",
-                    learner, epoch, learner.acknowledgedEpoch());
+                    learner, epoch, learner.acknowledgedEpoch);
         }
-        DiskChecker disk = learner.disk();
+        DiskChecker disk = learner.disk;
         if (disk.acceptedEpoch() != epoch || (counts && ack.currentEpoch().getAsLong() != disk.currentEpoch())) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s accepts epoch %s with %s, but its disk has acceptedEpoch %s, currentEpoch %s",
@@ -124,15 +124,15 @@ final class EpochChecker {
         if (!reportsNoHistory) {
             checkReported(learner, ack.lastZxid(), "ACKEPOCH");
         }
-        learner.acknowledgedEpoch(epoch);
+        learner.acknowledgedEpoch = epoch;
     }
 
     /// Called when the ACK of a proposal or of NEWLEADER is sent.
     void acknowledged(TrackedServer learner, Zxid zxid, LearnerLinkChecker linkChecker) {
-        if (zxid.epoch() < learner.acknowledgedEpoch() || linkChecker.epoch() < learner.acknowledgedEpoch()) {
+        if (zxid.epoch() < learner.acknowledgedEpoch || linkChecker.epoch() < learner.acknowledgedEpoch) {
             throw Guarantee.I_EPOCH_FENCE.violation(
                     "server %s acknowledges %s to the leader of epoch %s, but has accepted epoch %s",
-                    learner, zxid, linkChecker.epoch(), learner.acknowledgedEpoch());
+                    learner, zxid, linkChecker.epoch(), learner.acknowledgedEpoch);
         }
         if (zxid.isEpochStart()) {
             adopted(learner, zxid.epoch());
@@ -143,22 +143,22 @@ final class EpochChecker {
 
     private void adopted(TrackedServer learner, long epoch) {
         checkInitialHistory(learner, epoch, Guarantee.I_INITIAL_HISTORY);
-        if (learner.disk().currentEpoch() != epoch) {
+        if (learner.disk.currentEpoch() != epoch) {
             throw Guarantee.I_INITIAL_HISTORY.violation(
                     "server %s acknowledges NEWLEADER of epoch %s, but the current epoch on its disk is %s",
-                    learner, epoch, learner.disk().currentEpoch());
+                    learner, epoch, learner.disk.currentEpoch());
         }
         learner.markRepaired();
     }
 
     private void checkInitialHistory(TrackedServer learner, long epoch, Guarantee invariant) {
         EpochStart start = starts.get(epoch);
-        TxnHistory history = learner.disk().history();
+        TxnHistory history = learner.disk.history();
         if (start == null) {
             throw invariant.violation("server %s adopts epoch %s, which has no leader", learner, epoch);
         }
         TxnHistory at = history;
-        while (at.length() > start.history().length() && at.epoch() == epoch) {
+        while (at.length > start.history().length && at.epoch() == epoch) {
             at = at.previous();
         }
         if (at != start.history()) {
@@ -172,8 +172,8 @@ final class EpochChecker {
 
     /// Called when new epochs are durable on a server's disk.
     void saved(TrackedServer server, long formerAccepted, long formerCurrent) {
-        long accepted = server.disk().acceptedEpoch();
-        long current = server.disk().currentEpoch();
+        long accepted = server.disk.acceptedEpoch();
+        long current = server.disk.currentEpoch();
         if (accepted < formerAccepted || current < formerCurrent || current > accepted) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "the epochs on the disk of server %s go from accepted %s, current %s to accepted %s, current %s",
@@ -186,11 +186,11 @@ final class EpochChecker {
 
     /// A server that votes or acknowledges txns must have no txns from an epoch above its currentEpoch.
     private void checkInEpoch(TrackedServer server, String how) {
-        long reached = server.disk().history().epoch();
-        if (reached > server.disk().currentEpoch()) {
+        long reached = server.disk.history().epoch();
+        if (reached > server.disk.currentEpoch()) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s %s with the history %s, but the current epoch on its disk is %s",
-                    server, how, server.disk().history(), server.disk().currentEpoch());
+                    server, how, server.disk.history(), server.disk.currentEpoch());
         }
     }
 
@@ -205,15 +205,15 @@ final class EpochChecker {
         }
         checkReported(server, vote.zxid(), "a vote");
         checkInEpoch(server, "votes for itself");
-        if (vote.peerEpoch() != server.disk().currentEpoch()) {
+        if (vote.peerEpoch() != server.disk.currentEpoch()) {
             throw Guarantee.I_EPOCH_PROMISE.violation(
                     "server %s votes for itself with epoch %s, but the current epoch on its disk is %s",
-                    server, vote.peerEpoch(), server.disk().currentEpoch());
+                    server, vote.peerEpoch(), server.disk.currentEpoch());
         }
     }
 
     private static void checkReported(TrackedServer server, Zxid zxid, String where) {
-        TxnHistory history = server.disk().history();
+        TxnHistory history = server.disk.history();
         if (!history.zxid().equals(zxid)) {
             throw Guarantee.I_NO_APPLY_AHEAD.violation(
                     "server %s reports in %s that its history ends at %s, but on its disk it ends at %s",

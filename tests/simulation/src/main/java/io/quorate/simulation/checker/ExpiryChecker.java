@@ -34,7 +34,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private static final int GRACE_TICKS = 3;
 
     /// A request to resume a session, from a learner's link or, without a link, from the leader's own client.
-    private record Resumption(ServerId leader, @Nullable LinkId link, SessionId session) {}
+    private record Resumption(@Nullable LinkId link, SessionId session) {}
 
     /// The leader decides when a request arrives, but may reply only after a commit.
     private record Decision(long atNanos, boolean alive) {}
@@ -44,18 +44,20 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private final long graceNanos;
     private final int minTimeoutMillis;
     // Hash order cannot affect a run: nothing depends on the order of these.
-    private final Map<ServerId, Long> clocks = new HashMap<>();
-    private final Map<ServerId, Set<LinkId>> learners = new HashMap<>();
-    private final Map<ServerId, Map<SessionId, Long>> deadlinesByLeader = new HashMap<>();
+    private final Set<LinkId> learners = new HashSet<>();
+    /// The earliest expiry time of each session; empty unless the server leads.
+    private final Map<SessionId, Long> deadlines = new HashMap<>();
     private final Map<Resumption, ArrayDeque<Decision>> decisions = new HashMap<>();
 
     /// A connect request renews its session even if the client leaves before the reply.
-    private final Map<Resumption, Long> mayLiveUntil = new HashMap<>();
+    private final Map<SessionId, Long> mayLiveUntil = new HashMap<>();
 
-    /// The servers that may have expiry times of a former leader, and the deadlines that these may shorten.
-    private final Set<ServerId> heirs = new HashSet<>();
-
-    private final Map<ServerId, Map<SessionId, Long>> inheritedDeadlines = new HashMap<>();
+    /// Whether the server may have expiry times of a former leader.
+    private boolean isHeir;
+    /// The deadlines that those times may shorten.
+    private Map<SessionId, Long> inheritedDeadlines = Map.of();
+    private boolean hasLed;
+    private long nowNanos;
 
     ExpiryChecker(RoleTracker roles, ConnectionTracker conversations, int tickMillis) {
         this.roles = roles;
@@ -66,84 +68,74 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
 
     @Override
     public void stopped(ServerView server, String why, boolean powerLost) {
-        clocks.remove(server.id());
-        mayLiveUntil.keySet().removeIf(resumption -> resumption.leader().equals(server.id()));
-        learners.remove(server.id());
-        endLeadership(server.id());
+        nowNanos = 0;
+        mayLiveUntil.clear();
+        learners.clear();
+        endLeadership();
     }
 
-    private void endLeadership(ServerId leader) {
-        if (deadlinesByLeader.remove(leader) != null) {
-            decisions.keySet().removeIf(resumption -> resumption.leader().equals(leader));
-        }
+    private void endLeadership() {
+        deadlines.clear();
+        decisions.clear();
     }
 
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerId id = server.id();
-        if (event instanceof Event.Tick(long nowNanos, long _)) {
-            clocks.put(id, nowNanos);
+        if (event instanceof Event.Tick tick) {
+            nowNanos = tick.nowNanos();
         }
         if (event instanceof Event.FromLearner(var _, PeerMessage.FormerExpiries _)
                 || event instanceof Event.FromLeader(var _, PeerMessage.Expiries _)) {
-            heirs.add(id);
+            isHeir = true;
         }
         if (roles.before(id).isLeading()) {
             touch(server, event, effects);
         } else if (roles.now(id).isLeading()) {
-            deadlinesByLeader.put(id, inherited(server));
-            boolean inherits = heirs.contains(id)
-                    || (inheritedDeadlines.containsKey(id)
-                            && server.configurations().isQuorum(List.of(id)));
-            inheritedDeadlines.put(id, inherits ? inherited(server) : Map.of());
+            server.tree().sessions().forEach(session -> deadlines.put(session.getKey(), deadline(session.getValue())));
+            boolean inherits = isHeir || (hasLed && server.configurations().isQuorum(List.of(id)));
+            inheritedDeadlines = inherits ? Map.copyOf(deadlines) : Map.of();
+            hasLed = true;
         }
         links(id, event, effects);
         for (Effect effect : effects) {
             if (effect instanceof Effect.SessionExpired(SessionId session, int _)) {
                 checkExpiry(server, session);
-            } else if (effect instanceof Effect.Append(LoggedTxn txn)) {
+            } else if (effect instanceof Effect.Append(LoggedTxn txn)
+                    && (roles.before(id).isLeading() || roles.now(id).isLeading())) {
                 proposed(server, event, txn);
             } else if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.Revalidated reply)) {
                 onRevalidated(server, link, reply);
             }
         }
         if (!roles.now(id).isLeading()) {
-            endLeadership(id);
+            endLeadership();
         }
     }
 
     // ---- session activity
 
-    /// The earliest expiry time of each session that a new leader inherits.
-    private Map<SessionId, Long> inherited(ServerView server) {
-        Map<SessionId, Long> notBefore = new HashMap<>();
-        server.tree()
-                .sessions()
-                .forEach(session -> notBefore.put(session.getKey(), deadline(server.id(), session.getValue())));
-        return notBefore;
-    }
-
-    private long deadline(ServerId leader, int timeoutMillis) {
-        return clocks.getOrDefault(leader, 0L) + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    private long deadline(int timeoutMillis) {
+        return nowNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     }
 
     private void touch(ServerView server, Event event, List<Effect> effects) {
         if (event instanceof Event.ClientRequest(var connection, int _, var _)) {
             ConnectionTracker.Handshake on = conversations.on(server.id(), connection);
             if (on != null && on.granted() != null && roles.before(server.id()).serving()) {
-                touch(server.id(), on.granted(), on.timeoutMillis());
+                touch(on.granted(), on.timeoutMillis());
             }
         } else if (event instanceof Event.ClientHandshake handshake) {
-            onHandshake(server.id(), handshake, effects);
+            onHandshake(handshake, effects);
         } else if (event instanceof Event.FromLearner(LinkId link, PeerMessage.FromLearner message)
-                && learners.getOrDefault(server.id(), Set.of()).contains(link)) {
+                && learners.contains(link)) {
             if (message instanceof PeerMessage.LearnerPing(var _, var touched)) {
-                touched.forEach((session, timeoutMillis) -> touch(server.id(), session, timeoutMillis));
+                touched.forEach(this::touch);
             } else if (message instanceof PeerMessage.Renew(var touched)) {
-                touched.forEach((session, timeoutMillis) -> touch(server.id(), session, timeoutMillis));
+                touched.forEach(this::touch);
             } else if (message instanceof PeerMessage.Revalidate(SessionId session, int timeoutMillis)) {
-                decide(new Resumption(server.id(), link, session));
-                touch(server.id(), session, timeoutMillis);
+                decide(new Resumption(link, session));
+                touch(session, timeoutMillis);
             }
         }
     }
@@ -152,43 +144,38 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     public void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
         // The timeout of a new session starts with its createSession txn.
         if (!conversation.isNew() && roles.before(server.id()).isLeading()) {
-            ArrayDeque<Decision> made = decisions.remove(new Resumption(server.id(), null, session));
+            ArrayDeque<Decision> made = decisions.remove(new Resumption(null, session));
             // Without a decision, the request was held until this server began to serve.
             if (made != null) {
                 Decision decision = made.getLast();
                 checkAlive(server, session, decision);
                 long deadline = decision.atNanos() + TimeUnit.MILLISECONDS.toNanos(conversation.timeoutMillis());
-                boolean isLatestActivity = decision.atNanos() == clocks.getOrDefault(server.id(), 0L);
-                deadlinesByLeader
-                        .getOrDefault(server.id(), new HashMap<>())
-                        .computeIfPresent(
-                                session, (_, known) -> isLatestActivity ? deadline : Math.max(known, deadline));
+                boolean isLatestActivity = decision.atNanos() == nowNanos;
+                deadlines.computeIfPresent(
+                        session, (_, known) -> isLatestActivity ? deadline : Math.max(known, deadline));
             }
         }
     }
 
-    private void onHandshake(ServerId leader, Event.ClientHandshake handshake, List<Effect> effects) {
+    private void onHandshake(Event.ClientHandshake handshake, List<Effect> effects) {
         SessionId session = handshake.request().session();
         boolean rejected = effects.stream()
                 .anyMatch(effect -> effect instanceof Effect.CloseConnection close
                         && close.connection().equals(handshake.connection()));
         if (!rejected && !session.equals(SessionId.NONE)) {
-            decide(new Resumption(leader, null, session));
+            decide(new Resumption(null, session));
             int timeoutMillis = Math.max(handshake.request().timeoutMillis(), minTimeoutMillis);
-            mayLiveUntil.merge(new Resumption(leader, null, session), deadline(leader, timeoutMillis), Math::max);
+            mayLiveUntil.merge(session, deadline(timeoutMillis), Math::max);
         }
     }
 
     private void decide(Resumption resumption) {
-        ServerId leader = resumption.leader();
-        boolean alive = deadlinesByLeader.getOrDefault(leader, Map.of()).containsKey(resumption.session());
-        decisions
-                .computeIfAbsent(resumption, _ -> new ArrayDeque<>())
-                .add(new Decision(clocks.getOrDefault(leader, 0L), alive));
+        Decision decision = new Decision(nowNanos, deadlines.containsKey(resumption.session()));
+        decisions.computeIfAbsent(resumption, _ -> new ArrayDeque<>()).add(decision);
     }
 
     private void onRevalidated(ServerView leader, LinkId link, PeerMessage.Revalidated reply) {
-        ArrayDeque<Decision> made = decisions.get(new Resumption(leader.id(), link, reply.session()));
+        ArrayDeque<Decision> made = decisions.get(new Resumption(link, reply.session()));
         Decision decision = made == null ? null : made.poll();
         if (decision != null && reply.valid()) {
             checkAlive(leader, reply.session(), decision);
@@ -202,24 +189,20 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         }
     }
 
-    private void touch(ServerId leader, SessionId session, int timeoutMillis) {
-        Map<SessionId, Long> deadlines = deadlinesByLeader.get(leader);
-        if (deadlines != null) {
-            deadlines.computeIfPresent(session, (_, _) -> deadline(leader, timeoutMillis));
-        }
+    private void touch(SessionId session, int timeoutMillis) {
+        deadlines.replace(session, deadline(timeoutMillis));
     }
 
     private void links(ServerId id, Event event, List<Effect> effects) {
-        Set<LinkId> links = learners.computeIfAbsent(id, _ -> new HashSet<>());
         if (event instanceof Event.LearnerConnected(LinkId link)
                 && roles.before(id).state() == ServerState.LEADING) {
-            links.add(link);
+            learners.add(link);
         } else if (event instanceof Event.LinkLost(LinkId link)) {
-            links.remove(link);
+            learners.remove(link);
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.CloseLink(LinkId link)) {
-                links.remove(link);
+                learners.remove(link);
             }
         }
     }
@@ -228,12 +211,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
 
     private void proposed(ServerView server, Event event, LoggedTxn txn) {
         SessionId session = txn.header().session();
-        Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
-        if (deadlines == null) {
-            return;
-        }
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
-            deadlines.put(session, deadline(server.id(), timeoutMillis));
+            deadlines.put(session, deadline(timeoutMillis));
         } else if (txn.txn() instanceof Txn.CloseSession) {
             // A new leader first closes the missing sessions of ephemeral znodes.
             if (!isRequested(txn, event)
@@ -264,20 +243,16 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     }
 
     private void checkExpiry(ServerView server, SessionId session) {
-        Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
-        if (deadlines == null || !roles.before(server.id()).isLeading()) {
+        if (!roles.before(server.id()).isLeading()) {
             throw Guarantee.I_SESSION_EXPIRY.violation(
                     "server %s expires session %s, but is not an established leader", server.id(), session);
         }
         Long notBefore = deadlines.get(session);
-        long now = clocks.getOrDefault(server.id(), 0L);
-        boolean isInherited = notBefore != null
-                && notBefore.equals(
-                        inheritedDeadlines.getOrDefault(server.id(), Map.of()).get(session));
-        if (notBefore == null || (now < notBefore && !isInherited)) {
+        boolean isInherited = notBefore != null && notBefore.equals(inheritedDeadlines.get(session));
+        if (notBefore == null || (nowNanos < notBefore && !isInherited)) {
             throw Guarantee.I_SESSION_EXPIRY.violation(
                     "leader %s expires session %s at %s ns of its clock; %s",
-                    server.id(), session, now, describe(notBefore));
+                    server.id(), session, nowNanos, describe(notBefore));
         }
     }
 
@@ -288,20 +263,17 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     @Override
     public void ended(Iterable<? extends ServerView> servers) {
         for (ServerView server : servers) {
-            Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
-            long now = clocks.getOrDefault(server.id(), 0L);
-            if (deadlines == null || !server.isUp()) {
+            if (!server.isUp()) {
                 continue;
             }
             // Iterate in session order, so that the message is deterministic.
             server.tree().sessions().keys().forEach(session -> {
                 Long notBefore = deadlines.get(session);
-                long renewedUntil =
-                        mayLiveUntil.getOrDefault(new Resumption(server.id(), null, session), Long.MIN_VALUE);
-                if (notBefore != null && Math.max(notBefore, renewedUntil) + graceNanos < now) {
+                long renewedUntil = mayLiveUntil.getOrDefault(session, Long.MIN_VALUE);
+                if (notBefore != null && Math.max(notBefore, renewedUntil) + graceNanos < nowNanos) {
                     throw Guarantee.I_SESSION_EXPIRY.violation(
                             "session %s should have expired at %s ns on the clock of leader %s, but is alive at %s ns",
-                            session, notBefore, server.id(), now);
+                            session, notBefore, server.id(), nowNanos);
                 }
             });
         }

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// The checks that still hold for Quorate's servers when their ZooKeeper peers violate the protocol: the log
 /// has no gaps, recovery returns the logged txns, and a follower's tree matches the leader's digest. The faulty
@@ -49,22 +48,19 @@ public final class FaultyPeersChecker implements SimulationListener {
         this.counters = counters;
     }
 
-    private @Nullable ServerRecord recordOf(ServerView server) {
-        return server.isForeign() ? null : servers.computeIfAbsent(server.id(), _ -> new ServerRecord());
+    private ServerRecord recordOf(ServerView server) {
+        return servers.computeIfAbsent(server.id(), _ -> new ServerRecord());
     }
 
     @Override
     public void damaged(ServerView server, String what) {
-        ServerRecord own = recordOf(server);
-        if (own != null) {
-            own.damaged = true;
-        }
+        recordOf(server).damaged = true;
     }
 
     @Override
     public void started(ServerView server, Recovered recovered) {
         ServerRecord own = recordOf(server);
-        if (own == null) {
+        if (server.isForeign()) {
             return;
         }
         Zxid found = recovered.tree().zxid();
@@ -96,9 +92,6 @@ public final class FaultyPeersChecker implements SimulationListener {
     @Override
     public void stored(ServerView server, Event answer) {
         ServerRecord own = recordOf(server);
-        if (own == null) {
-            return;
-        }
         switch (answer) {
             case Event.LogFlushed(Zxid zxid) -> own.durable = zxid;
             case Event.LogTruncated(Tree tree, var _) -> rewritten(own, tree.zxid());
@@ -119,7 +112,7 @@ public final class FaultyPeersChecker implements SimulationListener {
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerRecord own = recordOf(server);
-        if (own == null) {
+        if (server.isForeign()) {
             countBugs(effects);
             return;
         }

@@ -120,7 +120,7 @@ final class FollowerSilence {
     }
 
     private Configurations configurations() {
-        return learner.configFiles().current();
+        return learner.configFiles.current();
     }
 
     private InvariantViolation violation(String what) {

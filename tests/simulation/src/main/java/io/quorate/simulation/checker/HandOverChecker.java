@@ -105,9 +105,9 @@ public final class HandOverChecker implements SimulationListener {
         HandOver begun = byLeader.get(leader.id());
         if (begun == null) {
             checkChoice(leader, successor, recipients(leader, effects));
-            long nowNanos = event instanceof Event.Tick tick ? tick.nowNanos() : leader.nowNanos();
+            long nowNanos = event instanceof Event.Tick tick ? tick.nowNanos() : leader.nowNanos;
             byLeader.put(leader.id(), new HandOver(successor, nowNanos));
-            finalHistories.put(leader.epoch(), leader.disk().pendingHistory());
+            finalHistories.put(leader.epoch(), leader.disk.pendingHistory());
             counters.count(event instanceof Event.Tick ? "handover without a request" : "handover on request");
         } else if (!begun.successor().equals(successor)) {
             throw Guarantee.I_HANDOVER.violation(
@@ -119,7 +119,7 @@ public final class HandOverChecker implements SimulationListener {
         List<ServerId> recipients = new ArrayList<>();
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.HandOver _)) {
-                ServerId learner = zab.messages().learnerOn(leader, link);
+                ServerId learner = leader.learnerOn(link);
                 if (learner != null) {
                     recipients.add(learner);
                 }
@@ -129,7 +129,7 @@ public final class HandOverChecker implements SimulationListener {
     }
 
     private static void checkChoice(TrackedServer leader, ServerId successor, List<ServerId> recipients) {
-        Configurations configurations = leader.configFiles().current();
+        Configurations configurations = leader.configFiles.current();
         List<ServerId> informed = new ArrayList<>(recipients);
         informed.add(leader.id());
         if (configurations.isChanging()
@@ -142,12 +142,12 @@ public final class HandOverChecker implements SimulationListener {
     }
 
     private void onReceived(TrackedServer learner, LinkId link, ServerId successor, List<Effect> effects) {
-        LearnerLinkChecker up = learner.linkChecker();
-        if (up == null || !up.isOn(link) || learner.state() != ServerState.FOLLOWING) {
+        LearnerLinkChecker up = learner.leaderOn(link);
+        if (up == null || learner.state != ServerState.FOLLOWING) {
             return;
         }
         TxnHistory leaders = finalHistories.get(up.epoch());
-        TxnHistory own = learner.disk().pendingHistory();
+        TxnHistory own = learner.disk.pendingHistory();
         if (successor.equals(learner.id()) && leaders != null && !own.contains(leaders)) {
             throw Guarantee.I_HANDOVER.violation(
                     "server %s takes over with %s, but its leader has %s", learner, own, leaders);

@@ -15,7 +15,7 @@ public final class HeldClientsChecker extends CompositeListener {
     public HeldClientsChecker(EnsembleSettings setting, Counters counters) {
         RoleTracker roles = new RoleTracker();
         moves = new MoveChecker(setting.confirmsSessions(), counters);
-        add(roles, new HoldChecker(roles, setting.failover(), counters), moves, owners);
+        add(roles, PerServer.untilItStops(_ -> new HoldChecker(roles, setting.failover(), counters)), moves, owners);
     }
 
     /// Called for each committed txn, in order.

@@ -18,7 +18,6 @@ import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,25 +50,17 @@ final class HoldChecker implements SimulationListener {
         }
     }
 
-    /// What is known of a server since its start.
-    private static final class Tracked {
-        final Map<ConnectionId, Connection> connections = new LinkedHashMap<>();
-        long nowNanos;
-        long lastServedNanos;
-
-        /// The latest time at which a leader can have learned of the sessions here.
-        long renewedNanos = Long.MIN_VALUE;
-
-        boolean leaderIsZooKeeper;
-    }
-
     private final RoleTracker roles;
     private final long maxHoldNanos;
     private final long minHoldNanos;
     private final Counters counters;
 
-    // Never iterated, so hash order cannot affect a run.
-    private final Map<ServerId, Tracked> servers = new HashMap<>();
+    private final Map<ConnectionId, Connection> connections = new LinkedHashMap<>();
+    private long nowNanos;
+    private long lastServedNanos;
+    /// The latest time at which a leader can have learned of the sessions here.
+    private long renewedNanos = Long.MIN_VALUE;
+    private boolean leaderIsZooKeeper;
 
     HoldChecker(RoleTracker roles, FailoverSettings failover, Counters counters) {
         this.roles = roles;
@@ -79,15 +70,9 @@ final class HoldChecker implements SimulationListener {
     }
 
     @Override
-    public void stopped(ServerView server, String why, boolean powerLost) {
-        servers.remove(server.id());
-    }
-
-    @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerId id = server.id();
-        Tracked tracked = servers.computeIfAbsent(id, _ -> new Tracked());
-        onEvent(tracked, event);
+        onEvent(event);
         boolean served = roles.before(id).serving();
         // A new leader may serve and step down within one step.
         boolean beginsToLead = effects.stream()
@@ -95,45 +80,45 @@ final class HoldChecker implements SimulationListener {
                         && effect instanceof Effect.StateChanged(var state, var _)
                         && state == ServerState.LEADING);
         if (served || (beginsToLead && !roles.now(id).isLeading())) {
-            tracked.lastServedNanos = tracked.nowNanos;
+            lastServedNanos = nowNanos;
         }
         if (roles.before(id).isLeading() || beginsToLead) {
-            tracked.renewedNanos = tracked.nowNanos;
+            renewedNanos = nowNanos;
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToClient(ConnectionId connection, ServerMessage message)) {
-                onSent(id, tracked, connection, message, effects);
+                onSent(id, connection, message, effects);
             } else if (effect instanceof Effect.CloseConnection close) {
-                tracked.connections.remove(close.connection());
+                connections.remove(close.connection());
             } else if (effect instanceof Effect.SendToPeer(var _, PeerMessage message)) {
-                onSentToPeer(tracked, message);
+                onSentToPeer(message);
             } else if (effect instanceof Effect.HoldEnded ended) {
                 count(ended);
             }
         }
         if (!served && roles.now(id).serving()) {
-            checkKept(id, tracked);
+            checkKept(id);
             if (!roles.now(id).isLeading()) {
-                checkContinued(id, tracked, effects);
+                checkContinued(id, effects);
             }
         } else if (!served && event instanceof Event.Tick) {
-            checkDeadlines(id, tracked);
+            checkDeadlines(id);
         }
     }
 
-    private void onEvent(Tracked tracked, Event event) {
-        if (event instanceof Event.Tick(long nowNanos, long _)) {
-            tracked.nowNanos = nowNanos;
+    private void onEvent(Event event) {
+        if (event instanceof Event.Tick tick) {
+            nowNanos = tick.nowNanos();
         } else if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
-            tracked.connections.remove(connection);
+            connections.remove(connection);
         } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info)) {
-            tracked.leaderIsZooKeeper = !info.capabilities().has(Feature.FAILOVER);
-        } else if (event instanceof Event.SnapshotReceived && !tracked.connections.isEmpty()) {
+            leaderIsZooKeeper = !info.capabilities().has(Feature.FAILOVER);
+        } else if (event instanceof Event.SnapshotReceived && !connections.isEmpty()) {
             counters.count("hold: snapshot received");
         } else if (event instanceof Event.ClientRequest received) {
-            Connection connection = tracked.connections.get(received.connection());
+            Connection connection = connections.get(received.connection());
             if (connection != null) {
-                connection.lastRequestNanos = tracked.nowNanos;
+                connection.lastRequestNanos = nowNanos;
                 if (received.xid() > 0) {
                     connection.unanswered.add(received);
                 }
@@ -141,13 +126,12 @@ final class HoldChecker implements SimulationListener {
         }
     }
 
-    private void onSent(
-            ServerId server, Tracked tracked, ConnectionId id, ServerMessage message, List<Effect> effects) {
+    private void onSent(ServerId server, ConnectionId id, ServerMessage message, List<Effect> effects) {
         if (message instanceof ServerMessage.Handshake(ConnectResponse response)) {
             // A refusal is followed by the end of the connection.
-            tracked.connections.put(id, new Connection(response, tracked.nowNanos));
+            connections.put(id, new Connection(response, nowNanos));
         }
-        Connection connection = tracked.connections.get(id);
+        Connection connection = connections.get(id);
         if (connection == null || connection.readOnly) {
             return;
         }
@@ -173,14 +157,13 @@ final class HoldChecker implements SimulationListener {
         return effect instanceof Effect.StateChanged(var _, String detail) && TrackedServer.isBroadcast(detail);
     }
 
-    private void onSentToPeer(Tracked tracked, PeerMessage message) {
+    private void onSentToPeer(PeerMessage message) {
         if (message instanceof PeerMessage.LearnerPing) {
-            tracked.renewedNanos = tracked.nowNanos;
+            renewedNanos = nowNanos;
         } else if (message instanceof PeerMessage.Forward forward
                 && forward.cxid() == 0
                 && forward.request().op() == OpCode.SYNC) {
-            counters.count(
-                    tracked.leaderIsZooKeeper ? "hold: same ZooKeeper leader rejoined" : "hold: same leader rejoined");
+            counters.count(leaderIsZooKeeper ? "hold: same ZooKeeper leader rejoined" : "hold: same leader rejoined");
         }
     }
 
@@ -191,28 +174,28 @@ final class HoldChecker implements SimulationListener {
         counters.count("hold: writes sent again", ended.resentWrites());
     }
 
-    private void checkDeadlines(ServerId server, Tracked tracked) {
-        tracked.connections.forEach((id, connection) -> {
+    private void checkDeadlines(ServerId server) {
+        connections.forEach((id, connection) -> {
             long activeNanos = Math.max(
-                    Math.min(connection.lastRequestNanos, tracked.lastServedNanos),
-                    Math.max(tracked.renewedNanos, connection.openedAtNanos) - connection.timeoutNanos / 3);
+                    Math.min(connection.lastRequestNanos, lastServedNanos),
+                    Math.max(renewedNanos, connection.openedAtNanos) - connection.timeoutNanos / 3);
             long deadlineNanos = Math.min(
-                    tracked.lastServedNanos + maxHoldNanos,
+                    lastServedNanos + maxHoldNanos,
                     Math.max(
                             activeNanos + connection.timeoutNanos * 2 / 3,
-                            tracked.lastServedNanos + Math.min(minHoldNanos, connection.timeoutNanos / 6)));
-            if (!connection.readOnly && tracked.nowNanos > deadlineNanos) {
+                            lastServedNanos + Math.min(minHoldNanos, connection.timeoutNanos / 6)));
+            if (!connection.readOnly && nowNanos > deadlineNanos) {
                 throw Guarantee.I_HOLD_BOUND.violation(
                         "server %s still holds connection %s at %s ns of its clock, but had to close it at %s ns",
-                        server, id, tracked.nowNanos, deadlineNanos);
+                        server, id, nowNanos, deadlineNanos);
             }
         });
     }
 
     /// The oldest unanswered request of a kept connection waits for the leader, so the leader must get it now.
     /// It may also wait until the session is confirmed.
-    private static void checkContinued(ServerId server, Tracked tracked, List<Effect> effects) {
-        for (Connection connection : tracked.connections.values()) {
+    private void checkContinued(ServerId server, List<Effect> effects) {
+        for (Connection connection : connections.values()) {
             Event.ClientRequest oldest = connection.unanswered.peek();
             if (oldest != null
                     && effects.stream().noneMatch(effect -> forwards(effect, connection.session, oldest.xid()))) {
@@ -231,9 +214,9 @@ final class HoldChecker implements SimulationListener {
                 && forward.cxid() == xid;
     }
 
-    private static void checkKept(ServerId server, Tracked tracked) {
-        tracked.connections.forEach((id, connection) -> {
-            long silenceNanos = tracked.nowNanos - connection.lastRequestNanos;
+    private void checkKept(ServerId server) {
+        connections.forEach((id, connection) -> {
+            long silenceNanos = nowNanos - connection.lastRequestNanos;
             if (silenceNanos > connection.timeoutNanos * 2 / 3) {
                 throw Guarantee.I_HOLD_BOUND.violation(
                         "server %s keeps connection %s, whose client has been silent for %s ms and has left",

@@ -96,8 +96,8 @@ final class LearnerLinkChecker {
             }
             case PeerMessage.Diff(Zxid upTo) -> {
                 TxnHistory leaders = proposals.require(upTo, "receives a DIFF to", learner);
-                TxnHistory own = learner.disk().pendingHistory();
-                begin("DIFF", own, own.length() <= leaders.length() ? own : leaders, message);
+                TxnHistory own = learner.disk.pendingHistory();
+                begin("DIFF", own, own.length <= leaders.length ? own : leaders, message);
             }
             case PeerMessage.Trunc(Zxid end) -> {
                 TxnHistory left = proposals.require(end, "receives a TRUNC to", learner);
@@ -152,7 +152,7 @@ final class LearnerLinkChecker {
     }
 
     private void informed(LoggedTxn txn, PeerMessage message) {
-        expect(learner.state() == ServerState.OBSERVING, message);
+        expect(learner.state == ServerState.OBSERVING, message);
         proposed(txn, message);
         committed(txn.zxid(), message);
     }
@@ -214,10 +214,9 @@ final class LearnerLinkChecker {
 
     private void checkDurable(Zxid zxid) {
         TxnHistory txnHistory = proposals.require(zxid, "acknowledges", learner);
-        if (!learner.disk().history().contains(txnHistory)) {
+        if (!learner.disk.history().contains(txnHistory)) {
             throw Guarantee.I_DURABLE.violation(
-                    "server %s acknowledges %s, but its disk holds %s",
-                    learner, zxid, learner.disk().history());
+                    "server %s acknowledges %s, but its disk holds %s", learner, zxid, learner.disk.history());
         }
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.replica.Status;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class LivenessChecker {
             if (view.isUp()) {
                 up.put(view.id(), view);
             } else if (tracked != null && !tracked.isDamaged()) {
-                throw Guarantee.I_LIVENESS.violation("server %s is down: %s", view.id(), tracked.downReason());
+                throw Guarantee.I_LIVENESS.violation("server %s is down: %s", view.id(), tracked.downReason);
             }
         }
         if (!voters.isQuorum(trackedServers.values(), tracked -> up.containsKey(tracked.id()))) {
@@ -53,12 +54,12 @@ final class LivenessChecker {
             }
         }
         if (leader == null) {
-            throw Guarantee.I_LIVENESS.violation("there is no leader: %s", details(trackedServers, up));
+            throw Guarantee.I_LIVENESS.violation("there is no leader: %s", details(trackedServers));
         }
         for (ServerView view : up.values()) {
             TrackedServer tracked = trackedServers.get(view.id());
             if (tracked != null) {
-                checkServes(view, leader, trackedServers, up);
+                checkServes(view, leader, trackedServers);
                 checkRole(tracked, voters.config());
                 checkCaughtUp(tracked, up);
             }
@@ -67,14 +68,11 @@ final class LivenessChecker {
     }
 
     private static void checkServes(
-            ServerView view,
-            TrackedServer leader,
-            Map<ServerId, TrackedServer> trackedServers,
-            Map<ServerId, ServerView> up) {
+            ServerView view, TrackedServer leader, Map<ServerId, TrackedServer> trackedServers) {
         Status status = view.status();
         if (!status.serving() || !status.phase().equals("broadcast")) {
             throw Guarantee.I_LIVENESS.violation(
-                    "server %s does not serve: %s, its leader is %s", view.id(), details(trackedServers, up), leader);
+                    "server %s does not serve: %s, its leader is %s", view.id(), details(trackedServers), leader);
         }
         if (status.epoch() != leader.epoch()) {
             throw Guarantee.I_LIVENESS.violation(
@@ -84,48 +82,43 @@ final class LivenessChecker {
 
     /// Each server's role must match the configuration.
     private static void checkRole(TrackedServer server, EnsembleConfig config) {
-        boolean observes = server.state() == ServerState.OBSERVING;
-        boolean leads = server.state() == ServerState.LEADING;
+        boolean observes = server.state == ServerState.OBSERVING;
+        boolean leads = server.state == ServerState.LEADING;
         if (observes != config.isObserver(server.id()) || (leads && !config.mayLead(server.id()))) {
             throw Guarantee.I_LIVENESS.violation(
-                    "server %s is %s, which contradicts the configuration [%s]", server, server.state(), config.text());
+                    "server %s is %s, which contradicts the configuration [%s]", server, server.state, config.text());
         }
     }
 
     private void checkCaughtUp(TrackedServer server, Map<ServerId, ServerView> up) {
-        TxnHistory missing = commits.firstAfter(server.applied());
+        TxnHistory missing = commits.firstAfter(server.applied);
         if (missing == null) {
             return;
         }
-        ServerId committer = missing.committedBy();
+        ServerId committer = missing.committedBy;
         ServerView clock = committer == null ? null : up.get(committer);
-        if (clock != null && clock.localNanos() - missing.committedAtNanos() > timeoutNanos) {
+        if (clock != null && clock.localNanos() - missing.committedAtNanos > timeoutNanos) {
             throw Guarantee.I_LIVENESS.violation(
-                    "server %s has applied up to %s, but %s was committed long ago", server, server.applied(), missing);
+                    "server %s has applied up to %s, but %s was committed long ago", server, server.applied, missing);
         }
     }
 
     private void checkNoStuckProposal(TrackedServer leader, @Nullable ServerView view) {
         TxnHistory waiting = null;
-        TxnHistory at = leader.disk().pendingHistory();
+        TxnHistory at = leader.disk.pendingHistory();
         while (!at.isCommitted()) {
             waiting = at;
             at = at.previous();
         }
-        if (view != null && waiting != null && view.localNanos() - waiting.proposedAtNanos() > timeoutNanos) {
+        if (view != null && waiting != null && view.localNanos() - waiting.proposedAtNanos > timeoutNanos) {
             throw Guarantee.I_LIVENESS.violation(
                     "leader %s proposed %s long ago, but it is not committed", leader, waiting);
         }
     }
 
-    private static String details(Map<ServerId, TrackedServer> trackedServers, Map<ServerId, ServerView> up) {
-        StringBuilder text = new StringBuilder();
-        for (TrackedServer tracked : trackedServers.values()) {
-            text.append(text.isEmpty() ? "" : ", ")
-                    .append(tracked)
-                    .append(": ")
-                    .append(up.containsKey(tracked.id()) ? tracked.detail() : "down");
-        }
-        return text.toString();
+    private static List<String> details(Map<ServerId, TrackedServer> servers) {
+        return servers.values().stream()
+                .map(server -> server + ": " + server.detail)
+                .toList();
     }
 }

@@ -10,18 +10,10 @@ import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Checks the messages between leaders and learners, and passes them on to the epoch and commit checks.
 final class MessageChecker {
-    /// A leader's end of a link.
-    private record LeaderLink(ServerId leader, LinkId link) {}
-
-    private final Map<LeaderLink, LeaderLinkChecker> leaderLinks = new HashMap<>();
     private final ProposalChecker proposals;
     private final CommitChecker commits;
     private final EpochChecker epochs;
@@ -41,55 +33,34 @@ final class MessageChecker {
         this.counters = counters;
     }
 
-    /// The learner at the other end of an open link; null if it has not sent its id.
-    @Nullable
-    ServerId learnerOn(TrackedServer leader, LinkId link) {
-        LeaderLinkChecker linkChecker = leaderLinks.get(new LeaderLink(leader.id(), link));
-        return linkChecker == null ? null : linkChecker.learner();
-    }
-
-    boolean hasLink(TrackedServer leader, ServerId learner) {
-        return linksBetween(leader, learner).findAny().isPresent();
-    }
-
-    private Stream<LeaderLinkChecker> linksBetween(TrackedServer leader, ServerId learner) {
-        return leaderLinks.entrySet().stream()
-                .filter(entry -> entry.getKey().leader().equals(leader.id())
-                        && learner.equals(entry.getValue().learner()))
-                .map(Map.Entry::getValue);
-    }
-
     // ---- received messages
 
     void onEvent(TrackedServer server, Event event) {
         switch (event) {
             case Event.FromLeader(LinkId link, var message) -> {
-                LearnerLinkChecker linkChecker = server.linkChecker();
-                if (linkChecker != null && linkChecker.isOn(link)) {
-                    server.contact().onLeaderContact(server.nowNanos());
+                LearnerLinkChecker linkChecker = server.leaderOn(link);
+                if (linkChecker != null) {
+                    server.contact.onLeaderContact(server.nowNanos);
                     linkChecker.onReceived(message);
                 }
             }
             case Event.LearnerConnected(LinkId link) -> {
-                if (server.state() == ServerState.LEADING || isObserverMaster(server)) {
-                    leaderLinks.put(new LeaderLink(server.id(), link), new LeaderLinkChecker(server));
+                if (server.state == ServerState.LEADING || isObserverMaster(server)) {
+                    server.learnerLinks.put(link, new LeaderLinkChecker(server));
                 }
             }
             case Event.FromLearner(LinkId link, var message) -> {
-                LeaderLinkChecker linkChecker = leaderLinks.get(new LeaderLink(server.id(), link));
+                LeaderLinkChecker linkChecker = server.learnerLinks.get(link);
                 if (linkChecker != null) {
                     linkChecker.onReceived(message);
-                    ServerId learner = linkChecker.learner();
-                    if (learner != null) {
-                        server.contact().onLearnerContact(learner);
-                    }
+                    onLearnerContact(server, link);
                 }
             }
             case Event.TransferProgress(LinkId link) -> onTransferProgress(server, link);
             case Event.LinkLost(LinkId link) -> {
-                leaderLinks.remove(new LeaderLink(server.id(), link));
-                LearnerLinkChecker linkChecker = server.linkChecker();
-                if (linkChecker != null && linkChecker.isOn(link)) {
+                server.learnerLinks.remove(link);
+                LearnerLinkChecker linkChecker = server.leaderOn(link);
+                if (linkChecker != null) {
                     linkChecker.onLost();
                 }
             }
@@ -101,47 +72,44 @@ final class MessageChecker {
 
     /// Progress of a long transfer counts as contact with the peer.
     private void onTransferProgress(TrackedServer server, LinkId link) {
-        LearnerLinkChecker up = server.linkChecker();
-        if (up != null && up.isOn(link)) {
-            server.contact().onLeaderContact(server.nowNanos());
+        if (server.leaderOn(link) != null) {
+            server.contact.onLeaderContact(server.nowNanos);
         }
-        LeaderLinkChecker down = leaderLinks.get(new LeaderLink(server.id(), link));
-        ServerId learner = down == null ? null : down.learner();
+        onLearnerContact(server, link);
+    }
+
+    private static void onLearnerContact(TrackedServer server, LinkId link) {
+        ServerId learner = server.learnerOn(link);
         if (learner != null) {
-            server.contact().onLearnerContact(learner);
+            server.contact.onLearnerContact(learner);
         }
     }
 
     // ---- sent messages
 
     void onConnect(TrackedServer server, LinkId link, ServerId leader) {
-        LearnerLinkChecker former = server.linkChecker();
+        LearnerLinkChecker former = server.linkChecker;
         LearnerLinkChecker next = new LearnerLinkChecker(server, link, leader, proposals, counters);
         if (former != null) {
             next.replaces(former);
         }
-        server.linkChecker(next);
+        server.linkChecker = next;
     }
 
     void dropped(TrackedServer server, LinkId link) {
-        leaderLinks.remove(new LeaderLink(server.id(), link));
-        LearnerLinkChecker linkChecker = server.linkChecker();
-        if (linkChecker != null && linkChecker.isOn(link)) {
-            server.linkChecker(null);
+        server.learnerLinks.remove(link);
+        LearnerLinkChecker linkChecker = server.leaderOn(link);
+        if (linkChecker != null) {
+            server.linkChecker = null;
         }
-    }
-
-    /// Forgets all links of a stopped server.
-    void stopped(TrackedServer server) {
-        leaderLinks.keySet().removeIf(end -> end.leader().equals(server.id()));
     }
 
     void sent(TrackedServer server, LinkId link, PeerMessage message) {
         switch (message) {
             case PeerMessage.Unrecognized _ -> throw illegal(server, message);
             case PeerMessage.FromLeader fromLeader -> {
-                LeaderLinkChecker linkChecker = leaderLinks.get(new LeaderLink(server.id(), link));
-                if (server.state() == ServerState.LEADING) {
+                LeaderLinkChecker linkChecker = server.learnerLinks.get(link);
+                if (server.state == ServerState.LEADING) {
                     record(server, fromLeader);
                 } else if (isObserverMaster(server)) {
                     checkForwarded(server, fromLeader);
@@ -154,8 +122,8 @@ final class MessageChecker {
                 }
             }
             case PeerMessage.FromLearner fromLearner -> {
-                LearnerLinkChecker linkChecker = server.linkChecker();
-                if (linkChecker == null || !linkChecker.isOn(link)) {
+                LearnerLinkChecker linkChecker = server.leaderOn(link);
+                if (linkChecker == null) {
                     throw illegal(server, message);
                 }
                 linkChecker.onSent(fromLearner, epochs);
@@ -164,7 +132,7 @@ final class MessageChecker {
     }
 
     private static InvariantViolation illegal(TrackedServer server, PeerMessage message) {
-        return Guarantee.I_MSG.violation("server %s (%s) sends %s", server, server.detail(), message);
+        return Guarantee.I_MSG.violation("server %s (%s) sends %s", server, server.detail, message);
     }
 
     private void record(TrackedServer leader, PeerMessage.FromLeader message) {
@@ -200,8 +168,8 @@ final class MessageChecker {
     private void checkInSync(TrackedServer leader, List<ServerId> voters) {
         for (ServerId voter : voters) {
             if (!voter.equals(leader.id())
-                    && !(leader.configFiles().current().isVoter(voter)
-                            && linksBetween(leader, voter).anyMatch(LeaderLinkChecker::isActive))) {
+                    && !(leader.configFiles.current().isVoter(voter)
+                            && leader.linksTo(voter).anyMatch(LeaderLinkChecker::isActive))) {
                 throw Guarantee.I_MSG.violation(
                         "leader %s reports %s as in sync, but %s is no synchronized voter", leader, voters, voter);
             }
@@ -210,7 +178,7 @@ final class MessageChecker {
 
     /// Whether the server may act as an observer master.
     private static boolean isObserverMaster(TrackedServer server) {
-        return server.state() == ServerState.FOLLOWING && server.isBroadcasting();
+        return server.state == ServerState.FOLLOWING && server.isBroadcasting();
     }
 
     /// An observer master may forward only committed txns.
@@ -231,7 +199,7 @@ final class MessageChecker {
                     PeerMessage.HandOverRefused _,
                     PeerMessage.LastMove _,
                     PeerMessage.Renewed _,
-                    PeerMessage.Revalidated _ -> master.applied().zxid();
+                    PeerMessage.Revalidated _ -> master.applied.zxid();
             case PeerMessage.CommitAndActivate _,
                     PeerMessage.HandOver _,
                     PeerMessage.InSync _,
@@ -275,14 +243,14 @@ final class MessageChecker {
     }
 
     private boolean hasAcknowledged(TrackedServer leader, ServerId learner, Zxid zxid) {
-        return linksBetween(leader, learner).anyMatch(link -> zxid.isAtMost(link.lastConfirmed()));
+        return leader.linksTo(learner).anyMatch(link -> zxid.isAtMost(link.lastConfirmed()));
     }
 
     private static void checkOwn(TrackedServer leader, TxnHistory txnHistory) {
-        if (!leader.disk().pendingHistory().contains(txnHistory)) {
+        if (!leader.disk.pendingHistory().contains(txnHistory)) {
             throw Guarantee.I_INTEGRITY.violation(
                     "leader %s sends %s, which is not part of its own history %s",
-                    leader, txnHistory, leader.disk().pendingHistory());
+                    leader, txnHistory, leader.disk.pendingHistory());
         }
     }
 }

@@ -28,10 +28,8 @@ final class NotificationRateChecker {
 
     void onNotification(TrackedServer from, ServerId to) {
         Window window = windows.computeIfAbsent(new Pair(from.id(), to), _ -> new Window());
-        if (window.count == 0
-                || from.nowNanos() - window.sinceNanos > tickNanos
-                || from.nowNanos() < window.sinceNanos) {
-            window.sinceNanos = from.nowNanos();
+        if (window.count == 0 || from.nowNanos - window.sinceNanos > tickNanos || from.nowNanos < window.sinceNanos) {
+            window.sinceNanos = from.nowNanos;
             window.count = 0;
         }
         if (++window.count > MAX_PER_TICK) {

@@ -8,13 +8,11 @@ import io.quorate.replica.LinkId;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// I-SESSION-EXPIRY: session activity reaches the leader in time. Whenever the leader reads its clock, it has
 /// pinged every synced follower within the last tick. A follower replies to each ping at once.
@@ -24,11 +22,11 @@ import java.util.concurrent.TimeUnit;
 final class PingChecker implements SimulationListener {
     private final RoleTracker roles;
     private final long tickNanos;
-    // Never iterated, so hash order cannot affect a run.
-    private final Map<ServerId, Map<Long, Long>> pinged = new HashMap<>();
-    private final Map<ServerId, Long> clocks = new HashMap<>();
-    private final Map<ServerId, LinkId> leaderLinks = new HashMap<>();
-    private final Set<ServerId> handedOver = new HashSet<>();
+    /// When each link was last pinged. Sorted, so that the message is deterministic.
+    private final Map<Long, Long> pinged = new TreeMap<>();
+    private long nowNanos;
+    private @Nullable LinkId leaderLink;
+    private boolean handedOver;
 
     PingChecker(RoleTracker roles, int tickMillis) {
         this.roles = roles;
@@ -36,28 +34,19 @@ final class PingChecker implements SimulationListener {
     }
 
     @Override
-    public void stopped(ServerView server, String why, boolean powerLost) {
-        pinged.remove(server.id());
-        clocks.remove(server.id());
-        leaderLinks.remove(server.id());
-        handedOver.remove(server.id());
-    }
-
-    @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
-        ServerId id = server.id();
-        if (event instanceof Event.Tick(long nowNanos, long _)) {
-            clocks.put(id, nowNanos);
+        if (event instanceof Event.Tick tick) {
+            nowNanos = tick.nowNanos();
         } else if (event instanceof Event.LeaderConnected(LinkId link)) {
-            leaderLinks.put(id, link);
+            leaderLink = link;
         } else if (event instanceof Event.FromLeader(LinkId link, PeerMessage.LeaderPing _)) {
             checkPingReply(server, link, effects);
         }
-        if (roles.now(id).isLeading()) {
+        if (roles.now(server.id()).isLeading()) {
             checkLeaderPings(server, event, effects);
         } else {
-            pinged.remove(id);
-            handedOver.remove(id);
+            pinged.clear();
+            handedOver = false;
         }
     }
 
@@ -66,17 +55,14 @@ final class PingChecker implements SimulationListener {
                 && roles.now(server.id()).isFollowing();
         boolean answered = effects.stream()
                 .anyMatch(effect -> effect instanceof Effect.SendToPeer(var _, PeerMessage.LearnerPing _));
-        if (follows && link.equals(leaderLinks.get(server.id())) && !answered) {
+        if (follows && link.equals(leaderLink) && !answered) {
             throw Guarantee.I_SESSION_EXPIRY.violation("server %s does not reply to a ping of its leader", server.id());
         }
     }
 
     private void checkLeaderPings(ServerView server, Event event, List<Effect> effects) {
-        // Sorted by link, so that the message is deterministic.
-        Map<Long, Long> links = pinged.computeIfAbsent(server.id(), _ -> new TreeMap<>());
-        long now = clocks.getOrDefault(server.id(), 0L);
         if (event instanceof Event.LinkLost(LinkId link)) {
-            links.remove(link.value());
+            pinged.remove(link.value());
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage message)) {
@@ -84,20 +70,20 @@ final class PingChecker implements SimulationListener {
                         || (message instanceof PeerMessage.CommitAndActivate(var _, ServerId designated)
                                 && !designated.equals(server.id()))) {
                     // The server has handed over, and only waits for its learners to disconnect.
-                    handedOver.add(server.id());
+                    handedOver = true;
                 } else if (message instanceof PeerMessage.LeaderPing || message instanceof PeerMessage.UpToDate) {
-                    links.put(link.value(), now);
+                    pinged.put(link.value(), nowNanos);
                 }
             } else if (effect instanceof Effect.CloseLink(LinkId link)) {
-                links.remove(link.value());
+                pinged.remove(link.value());
             }
         }
-        if (event instanceof Event.Tick && !handedOver.contains(server.id())) {
-            links.forEach((link, lastNanos) -> {
-                if (lastNanos < now - tickNanos) {
+        if (event instanceof Event.Tick && !handedOver) {
+            pinged.forEach((link, lastNanos) -> {
+                if (lastNanos < nowNanos - tickNanos) {
                     throw Guarantee.I_SESSION_EXPIRY.violation(
                             "leader %s has not pinged the follower on link %s since %s ns of its clock, and it is %s ns",
-                            server.id(), link, lastNanos, now);
+                            server.id(), link, lastNanos, nowNanos);
                 }
             });
         }

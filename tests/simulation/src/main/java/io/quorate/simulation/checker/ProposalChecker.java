@@ -63,7 +63,7 @@ final class ProposalChecker {
         if (!leader.isEstablished() || zxid.epoch() != leader.epoch()) {
             throw Guarantee.I_ZXID_UNIQUE.violation(
                     "server %s (%s, epoch %s) proposes %s without leading that epoch",
-                    leader, leader.detail(), leader.epoch(), txn);
+                    leader, leader.detail, leader.epoch(), txn);
         }
         Zxid expected =
                 last.getOrDefault(zxid.epoch(), Zxid.startOf(zxid.epoch())).next();
@@ -73,7 +73,7 @@ final class ProposalChecker {
         if (!zxid.follows(after.zxid())) {
             throw Guarantee.I_LOG_CONTIGUOUS.violation("leader %s proposes %s after %s", leader, txn, after);
         }
-        TxnHistory txnHistory = after.append(txn, leader.nowNanos());
+        TxnHistory txnHistory = after.append(txn, leader.nowNanos);
         txnHistories.put(zxid, txnHistory);
         last.put(zxid.epoch(), zxid);
         return txnHistory;

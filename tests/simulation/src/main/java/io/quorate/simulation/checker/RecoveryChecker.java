@@ -33,15 +33,15 @@ final class RecoveryChecker {
         } else {
             checkAgainstDisk(server, found, accepted, current);
         }
-        server.disk().restarted(found, accepted, current);
+        server.disk.restarted(found, accepted, current);
     }
 
     /// After disk damage, a server may refuse to start or start without voting. If it votes, it must still have
     /// its history, unless only the others can know of the loss.
     private void checkAfterDamage(TrackedServer server, TxnHistory found, Recovered recovered) {
-        DiskChecker undamaged = server.disk().undamaged();
+        DiskChecker undamaged = server.disk.undamaged();
         if (recovered.mayVote()
-                && !server.looksNew()
+                && !server.looksNew
                 && !undamaged.mayRecoverAfterDamage(found, recovered.acceptedEpoch(), recovered.currentEpoch())) {
             throw Guarantee.I_DURABLE.violation(
                     "server %s wants to vote with %s, accepted epoch %s, current epoch %s, "
@@ -58,7 +58,7 @@ final class RecoveryChecker {
     }
 
     private void checkAgainstDisk(TrackedServer server, TxnHistory found, long accepted, long current) {
-        DiskChecker disk = server.disk();
+        DiskChecker disk = server.disk;
         if (!disk.mayRecover(found)) {
             throw (found.contains(disk.history()) ? Guarantee.I_RECOVERY : Guarantee.I_DURABLE)
                     .violation(

@@ -9,11 +9,11 @@ import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.report.Guarantee;
-import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +34,7 @@ final class ReferenceStates implements SimulationListener {
     private final Reference reference;
     private final Zxid first;
     private final List<LoggedTxn> committed = new ArrayList<>();
+    private final List<Zxid> committedZxids = new ArrayList<>();
     // These two are never iterated, so hash order cannot affect a run.
     private final Map<Zxid, Proposed> proposed = new HashMap<>();
     private final Map<ServerId, Zxid> ends = new HashMap<>();
@@ -76,18 +77,19 @@ final class ReferenceStates implements SimulationListener {
 
     /// Called for each committed txn, in order.
     void commit(LoggedTxn txn) {
-        try {
-            reference.commit(txn.header(), txn.txn());
-        } catch (IllegalStateException e) {
-            throw invalidTxn(txn, e);
-        }
+        apply(reference, txn);
         committed.add(txn);
+        committedZxids.add(txn.zxid());
         proposed.remove(txn.zxid());
         forks.remove(txn.zxid());
     }
 
-    private static InvariantViolation invalidTxn(LoggedTxn txn, IllegalStateException e) {
-        return Guarantee.I_VERSION.violation("%s cannot be applied to the preceding state: %s", txn, e);
+    private static void apply(Reference target, LoggedTxn txn) {
+        try {
+            target.commit(txn.header(), txn.txn());
+        } catch (IllegalStateException e) {
+            throw Guarantee.I_VERSION.violation("%s cannot be applied to the preceding state: %s", txn, e);
+        }
     }
 
     // ---- queries
@@ -109,17 +111,8 @@ final class ReferenceStates implements SimulationListener {
 
     /// How many committed txns have at most this zxid.
     int countUpTo(Zxid zxid) {
-        int low = 0;
-        int high = committed.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (committed.get(middle).zxid().isAtMost(zxid)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        int index = Collections.binarySearch(committedZxids, zxid);
+        return index >= 0 ? index + 1 : -index - 1;
     }
 
     /// Whether `zxid` is committed. The initial state counts as committed.
@@ -176,11 +169,7 @@ final class ReferenceStates implements SimulationListener {
         }
         Reference fork = forkAt(at, !tail.isEmpty());
         for (LoggedTxn txn : tail) {
-            try {
-                fork.commit(txn.header(), txn.txn());
-            } catch (IllegalStateException e) {
-                throw invalidTxn(txn, e);
-            }
+            apply(fork, txn);
             forks.put(txn.zxid(), fork);
         }
         return fork.at(zxid);

@@ -62,7 +62,7 @@ public final class RejoinChecker implements SimulationListener {
 
     @Override
     public void damaged(ServerView server, String what) {
-        DiskChecker disk = zab.server(server.id()).disk();
+        DiskChecker disk = zab.server(server.id()).disk;
         losses.putIfAbsent(server.id(), new Loss(disk.history(), disk.currentEpoch()));
         everDamaged.add(server.id());
         admitted.remove(server.id());
@@ -132,7 +132,7 @@ public final class RejoinChecker implements SimulationListener {
         } else if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             checkRecognized(view, server, from, notification, effects);
         }
-        EnsembleConfig config = server.configFiles().current().current();
+        EnsembleConfig config = server.configFiles.current().current();
         for (Effect effect : effects) {
             if (effect instanceof Effect.SaveConfigurations(Configurations next)) {
                 config = next.current();
@@ -158,11 +158,11 @@ public final class RejoinChecker implements SimulationListener {
             ServerId from,
             ElectionNotification notification,
             List<Effect> effects) {
-        Configurations known = server.configFiles().current();
+        Configurations known = server.configFiles.current();
         if (view.looksNew()
                 && !rejoining.contains(server.id())
-                && server.disk().acceptedEpoch() == 0
-                && server.disk().pendingCommands() == 0
+                && server.disk.acceptedEpoch() == 0
+                && server.disk.pendingCommands() == 0
                 && known.member(from) != null
                 && known.isVoter(server.id())
                 && notification.report().formerMembers().contains(server.id())
@@ -232,7 +232,7 @@ public final class RejoinChecker implements SimulationListener {
         admitted.remove(server.id());
         counters.count("rejoin: completed");
         Loss loss = losses.remove(server.id());
-        if (loss == null || !server.configFiles().current().isVoter(server.id())) {
+        if (loss == null || !server.configFiles.current().isVoter(server.id())) {
             return;
         }
         TxnHistory committed = loss.history();
@@ -240,15 +240,15 @@ public final class RejoinChecker implements SimulationListener {
             committed = committed.previous();
         }
         boolean isStale = zab.isEstablished(loss.epoch()) && server.epoch() < loss.epoch();
-        if (isStale || !server.disk().history().contains(committed)) {
+        if (isStale || !server.disk.history().contains(committed)) {
             throw Guarantee.I_REJOIN.violation(
                     "server %s votes again with %s in epoch %s, but had the committed txn %s in epoch %s",
-                    server, server.disk().history(), server.epoch(), committed, loss.epoch());
+                    server, server.disk.history(), server.epoch(), committed, loss.epoch());
         }
     }
 
     private void checkCannotRejoin(TrackedServer server, List<ServerId> withoutData) {
-        QuorumRule voters = new QuorumRule(server.configFiles().current().current());
+        QuorumRule voters = new QuorumRule(server.configFiles.current().current());
         if (!everDamaged.containsAll(withoutData)
                 || voters.isQuorum(zab.servers(), other -> !withoutData.contains(other.id()))) {
             throw Guarantee.I_REJOIN.violation("server %s gives up, as servers %s have no data", server, withoutData);
@@ -261,10 +261,10 @@ public final class RejoinChecker implements SimulationListener {
     private void onLearnerPacket(TrackedServer leader, LinkId link, PeerMessage.FromLearner message) {
         if (message instanceof PeerMessage.LearnerInfo info
                 && info.report().rejoining()
-                && leader.configFiles().current().isVoter(info.server())) {
+                && leader.configFiles.current().isVoter(info.server())) {
             confirmations.put(new LeaderLink(leader.id(), link), new HashSet<>());
         } else if (message instanceof PeerMessage.LearnerPing && !confirmations.isEmpty()) {
-            ServerId learner = zab.messages().learnerOn(leader, link);
+            ServerId learner = leader.learnerOn(link);
             confirmations.forEach((waiting, confirmed) -> {
                 if (learner != null && waiting.leader().equals(leader.id())) {
                     confirmed.add(learner);
@@ -275,14 +275,14 @@ public final class RejoinChecker implements SimulationListener {
 
     private void checkAdmission(TrackedServer leader, EnsembleConfig config, LinkId link) {
         Set<ServerId> confirmed = confirmations.remove(new LeaderLink(leader.id(), link));
-        if (confirmed == null || leader.state() != ServerState.LEADING) {
+        if (confirmed == null || leader.state != ServerState.LEADING) {
             return;
         }
         QuorumRule voters = new QuorumRule(config);
         if (!voters.isQuorum(zab.servers(), other -> other == leader || confirmed.contains(other.id()))) {
             throw Guarantee.I_ADMISSION.violation(
                     "leader %s (%s) admits a rejoining voter, but only %s have confirmed it since",
-                    leader, leader.detail(), confirmed);
+                    leader, leader.detail, confirmed);
         }
         counters.count("rejoin: admitted");
     }

@@ -38,9 +38,9 @@ final class RequestTracker implements SimulationListener {
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         if (event instanceof Event.ClientRequest(var connection, int xid, Request request)) {
-            ConnectionTracker.Handshake on = conversations.on(server.id(), connection);
-            if (on != null && on.granted() != null && request.op().kind() == OpCode.Kind.WRITE) {
-                received.put(new WriteId(on.granted(), xid), request);
+            SessionId session = conversations.sessionOn(server.id(), connection);
+            if (session != null && request.op().kind() == OpCode.Kind.WRITE) {
+                received.put(new WriteId(session, xid), request);
             }
             recordTxnOf(request, xid, effects);
         } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {

@@ -10,10 +10,8 @@ import io.quorate.replica.Event;
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Counts the ways in which sessions end, so that tests can assert that storms cover all of them.
@@ -22,23 +20,18 @@ public final class SessionEndCounter implements SimulationListener {
 
     private final Counters counters;
 
-    /// For each leader, the sessions that were created during its leadership. Never iterated.
-    private final Map<ServerId, Set<SessionId>> created = new HashMap<>();
+    /// The sessions that were created during this server's leadership. Never iterated.
+    private final Set<SessionId> own = new HashSet<>();
 
     public SessionEndCounter(Counters counters) {
         this.counters = counters;
     }
 
     @Override
-    public void stopped(ServerView server, String why, boolean powerLost) {
-        created.remove(server.id());
-    }
-
-    @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateChanged(ServerState state, String _) && state != ServerState.LEADING) {
-                created.remove(server.id());
+                own.clear();
             } else if (effect instanceof Effect.Append(LoggedTxn txn) && !(event instanceof Event.FromLeader)) {
                 proposed(server.id(), event, txn);
             }
@@ -46,7 +39,6 @@ public final class SessionEndCounter implements SimulationListener {
     }
 
     private void proposed(ServerId leader, Event event, LoggedTxn txn) {
-        Set<SessionId> own = created.computeIfAbsent(leader, _ -> new HashSet<>());
         SessionId session = txn.header().session();
         if (txn.txn() instanceof Txn.CreateSession) {
             own.add(session);

@@ -31,10 +31,21 @@ public final class SilenceChecker implements SimulationListener {
     private final long syncLimitNanos;
     private final Counters counters;
 
-    // Never iterated, so hash order cannot affect a run.
-    private final Map<ServerId, Listener> listeners = new HashMap<>();
+    private final TrackedServer server;
+    private final PeerSilence.Time time = new PeerSilence.Time();
+    private @Nullable FollowerSilence following;
 
-    public SilenceChecker(ZabChecker zab, EnsembleSettings setting, Counters counters) {
+    /// For a leader, the voters that owe it packets: those that get heartbeats, and those without a link. Any
+    /// other voter counts as present. Never iterated.
+    private final Map<ServerId, PeerSilence> awaited = new HashMap<>();
+
+    /// The failover settings in the last LEADERINFO.
+    private PeerCapabilities announced = PeerCapabilities.NONE;
+
+    private boolean handsOver;
+
+    public SilenceChecker(ServerId id, ZabChecker zab, EnsembleSettings setting, Counters counters) {
+        server = zab.server(id);
         this.zab = zab;
         settings = setting.failover();
         syncLimitNanos = TimeUnit.MILLISECONDS.toNanos((long) setting.syncLimitTicks() * setting.tickMillis());
@@ -42,171 +53,140 @@ public final class SilenceChecker implements SimulationListener {
     }
 
     @Override
-    public void stopped(ServerView server, String why, boolean powerLost) {
-        listeners.remove(server.id());
+    public void stepped(ServerView view, Event event, List<Effect> effects) {
+        if (view.isForeign()) {
+            return;
+        }
+        onEvent(event);
+        boolean stays = true;
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.StateChanged(ServerState state, String _) && state == ServerState.LOOKING) {
+                onRoleEnded(event);
+                stays = false;
+            } else {
+                onEffect(effect);
+            }
+        }
+        if (stays && event instanceof Event.Tick && settings.detectsSilence() && server.isBroadcasting()) {
+            if (following != null) {
+                following.checkStays();
+            } else if (!handsOver) {
+                checkHearsQuorum();
+            }
+        }
     }
 
-    @Override
-    public void stepped(ServerView server, Event event, List<Effect> effects) {
-        if (!server.isForeign()) {
-            listeners
-                    .computeIfAbsent(server.id(), id -> new Listener(zab.server(id)))
-                    .stepped(event, effects);
+    private void onEvent(Event event) {
+        switch (event) {
+            case Event.Tick(long nowNanos, long _) ->
+                time.advance(nowNanos, 2 * settings.heartbeatNanos(), isDiskIdle());
+            case Event.FromLeader(LinkId link, var message) -> onLeaderPacket(link, message);
+            case Event.FromLearner(LinkId _, PeerMessage.LearnerInfo info) -> awaited.remove(info.server());
+            case Event.FromLearner(LinkId link, var _) -> onActivity(link);
+            case Event.TransferProgress(LinkId link) -> onActivity(link);
+            case Event.LinkLost(LinkId link) -> await(link);
+            case Event.NotificationReceived(ServerId from, var notification)
+            when following != null -> following.onNotification(from, notification);
+            default -> {
+                // Says nothing about a peer.
+            }
         }
     }
 
-    /// The packets and silences that one process has seen.
-    private final class Listener {
-        private final TrackedServer server;
-        private final PeerSilence.Time time = new PeerSilence.Time();
-        private @Nullable FollowerSilence following;
-
-        /// For a leader, the voters that owe it packets: those that get heartbeats, and those without a link. Any
-        /// other voter counts as present. Never iterated.
-        private final Map<ServerId, PeerSilence> awaited = new HashMap<>();
-
-        /// The failover settings in the last LEADERINFO.
-        private PeerCapabilities announced = PeerCapabilities.NONE;
-
-        private boolean handsOver;
-
-        Listener(TrackedServer server) {
-            this.server = server;
+    private void onLeaderPacket(LinkId link, PeerMessage.FromLeader message) {
+        if (following == null || !following.isOn(link)) {
+            return;
         }
-
-        void stepped(Event event, List<Effect> effects) {
-            onEvent(event);
-            boolean stays = true;
-            for (Effect effect : effects) {
-                if (effect instanceof Effect.StateChanged(ServerState state, String _)
-                        && state == ServerState.LOOKING) {
-                    onRoleEnded(event);
-                    stays = false;
-                } else {
-                    onEffect(effect);
-                }
-            }
-            if (stays && event instanceof Event.Tick && settings.detectsSilence() && server.isBroadcasting()) {
-                if (following != null) {
-                    following.checkStays();
-                } else if (!handsOver) {
-                    checkHearsQuorum();
-                }
-            }
+        following.onPacket();
+        if (message instanceof PeerMessage.LeaderInfo info) {
+            announced = info.capabilities();
+        } else if (message instanceof PeerMessage.UpToDate && announced.leaderTimeoutMillis() > 0) {
+            following.expectHeartbeats();
         }
+    }
 
-        private void onEvent(Event event) {
-            switch (event) {
-                case Event.Tick(long nowNanos, long _) ->
-                    time.advance(nowNanos, 2 * settings.heartbeatNanos(), isDiskIdle());
-                case Event.FromLeader(LinkId link, var message) -> onLeaderPacket(link, message);
-                case Event.FromLearner(LinkId _, PeerMessage.LearnerInfo info) -> awaited.remove(info.server());
-                case Event.FromLearner(LinkId link, var _) -> onActivity(link);
-                case Event.TransferProgress(LinkId link) -> onActivity(link);
-                case Event.LinkLost(LinkId link) -> await(link);
-                case Event.NotificationReceived(ServerId from, var notification)
-                when following != null -> following.onNotification(from, notification);
-                default -> {
-                    // Says nothing about a peer.
-                }
-            }
-        }
-
-        private void onLeaderPacket(LinkId link, PeerMessage.FromLeader message) {
-            if (following == null || !following.isOn(link)) {
-                return;
-            }
+    private void onActivity(LinkId link) {
+        if (following != null && following.isOn(link)) {
             following.onPacket();
-            if (message instanceof PeerMessage.LeaderInfo info) {
-                announced = info.capabilities();
-            } else if (message instanceof PeerMessage.UpToDate && announced.leaderTimeoutMillis() > 0) {
-                following.expectHeartbeats();
-            }
+            return;
         }
-
-        private void onActivity(LinkId link) {
-            if (following != null && following.isOn(link)) {
-                following.onPacket();
-                return;
-            }
-            PeerSilence silence = awaited.get(zab.messages().learnerOn(server, link));
-            if (silence != null) {
-                silence.onPacket();
-            }
+        PeerSilence silence = awaited.get(server.learnerOn(link));
+        if (silence != null) {
+            silence.onPacket();
         }
+    }
 
-        private void onEffect(Effect effect) {
-            switch (effect) {
-                case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
-                    following = new FollowerSilence(server, link, leader, time, settings);
-                case Effect.ConnectToObserverMaster(LinkId link, ServerId master, long _) ->
-                    following = new FollowerSilence(server, link, master, time, settings);
-                case Effect.SendNotification(ServerId to, var notification)
-                when notification.suspectsLeader() -> {
-                    if (following == null || !settings.detectsSilence()) {
-                        throw Guarantee.I_MSG.violation(
-                                "server %s (%s) sends %s", server, server.detail(), notification);
-                    }
-                    following.onQuestion(to, notification);
+    private void onEffect(Effect effect) {
+        switch (effect) {
+            case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
+                following = new FollowerSilence(server, link, leader, time, settings);
+            case Effect.ConnectToObserverMaster(LinkId link, ServerId master, long _) ->
+                following = new FollowerSilence(server, link, master, time, settings);
+            case Effect.SendNotification(ServerId to, var notification)
+            when notification.suspectsLeader() -> {
+                if (following == null || !settings.detectsSilence()) {
+                    throw Guarantee.I_MSG.violation("server %s (%s) sends %s", server, server.detail, notification);
                 }
-                case Effect.SendToPeer(LinkId link, PeerMessage.UpToDate _) -> {
-                    ServerId learner = zab.messages().learnerOn(server, link);
-                    if (learner != null && !zab.server(learner).appliesAhead()) {
-                        await(link);
-                    }
-                }
-                case Effect.SendToPeer(LinkId _, PeerMessage.HandOver _) -> handsOver = true;
-                case Effect.SendToPeer(LinkId _, PeerMessage.CommitAndActivate(var _, ServerId designated)) ->
-                    handsOver |= !designated.equals(server.id());
-                default -> {
-                    // Starts no timeout.
+                following.onQuestion(to, notification);
+            }
+            case Effect.SendToPeer(LinkId link, PeerMessage.UpToDate _) -> {
+                ServerId learner = server.learnerOn(link);
+                if (learner != null && !zab.server(learner).appliesAhead) {
+                    await(link);
                 }
             }
-        }
-
-        private void await(LinkId link) {
-            ServerId learner = zab.messages().learnerOn(server, link);
-            if (learner != null) {
-                awaited.put(learner, new PeerSilence(time, settings.leaderTimeoutNanos()));
+            case Effect.SendToPeer(LinkId _, PeerMessage.HandOver _) -> handsOver = true;
+            case Effect.SendToPeer(LinkId _, PeerMessage.CommitAndActivate(var _, ServerId designated)) ->
+                handsOver |= !designated.equals(server.id());
+            default -> {
+                // Starts no timeout.
             }
         }
+    }
 
-        /// A follower also leaves on a tick if its disk has stalled.
-        private void onRoleEnded(Event event) {
-            boolean isTimeout =
-                    (event instanceof Event.Tick && isDiskIdle()) || event instanceof Event.NotificationReceived;
-            if (following != null && isTimeout && server.isBroadcasting() && following.checkLeaves(syncLimitNanos)) {
-                counters.count("silent leader left");
-            }
-            if (server.isBroadcasting() && !handsOver && (following == null || isTimeout)) {
-                time.allowPause(syncLimitNanos);
-            }
-            following = null;
-            handsOver = false;
-            awaited.clear();
+    private void await(LinkId link) {
+        ServerId learner = server.learnerOn(link);
+        if (learner != null) {
+            awaited.put(learner, new PeerSilence(time, settings.leaderTimeoutNanos()));
         }
+    }
 
-        private boolean isDiskIdle() {
-            return server.disk().pendingCommands() == 0;
+    /// A follower also leaves on a tick if its disk has stalled.
+    private void onRoleEnded(Event event) {
+        boolean isTimeout =
+                (event instanceof Event.Tick && isDiskIdle()) || event instanceof Event.NotificationReceived;
+        if (following != null && isTimeout && server.isBroadcasting() && following.checkLeaves(syncLimitNanos)) {
+            counters.count("silent leader left");
         }
+        if (server.isBroadcasting() && !handsOver && (following == null || isTimeout)) {
+            time.allowPause(syncLimitNanos);
+        }
+        following = null;
+        handsOver = false;
+        awaited.clear();
+    }
 
-        private void checkHearsQuorum() {
-            List<ServerId> heard = new ArrayList<>();
-            for (ServerId voter : server.configFiles().current().voterIds()) {
-                PeerSilence silence = awaited.get(voter);
-                if (silence == null
-                        ? voter.equals(server.id()) || zab.messages().hasLink(server, voter)
-                        : !silence.isOverdue()) {
-                    heard.add(voter);
-                } else if (silence == null) {
-                    awaited.put(voter, new PeerSilence(time, settings.leaderTimeoutNanos()));
-                    heard.add(voter);
-                }
+    private boolean isDiskIdle() {
+        return server.disk.pendingCommands() == 0;
+    }
+
+    private void checkHearsQuorum() {
+        List<ServerId> heard = new ArrayList<>();
+        for (ServerId voter : server.configFiles.current().voterIds()) {
+            PeerSilence silence = awaited.get(voter);
+            if (silence == null
+                    ? voter.equals(server.id())
+                            || server.linksTo(voter).findAny().isPresent()
+                    : !silence.isOverdue()) {
+                heard.add(voter);
+            } else if (silence == null) {
+                awaited.put(voter, new PeerSilence(time, settings.leaderTimeoutNanos()));
+                heard.add(voter);
             }
-            if (!server.configFiles().current().current().isQuorum(heard)) {
-                throw Guarantee.I_SILENCE.violation(
-                        "server %s still leads, but has long heard only from %s", server, heard);
-            }
+        }
+        if (!server.configFiles.current().current().isQuorum(heard)) {
+            throw Guarantee.I_SILENCE.violation(
+                    "server %s still leads, but has long heard only from %s", server, heard);
         }
     }
 }

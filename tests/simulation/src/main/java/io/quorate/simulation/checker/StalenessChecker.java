@@ -21,16 +21,16 @@ final class StalenessChecker {
     }
 
     void ticked(TrackedServer server, long nowNanos) {
-        server.setNow(nowNanos);
-        server.contact().ticked(nowNanos, tickNanos);
+        server.nowNanos = nowNanos;
+        server.contact.ticked(nowNanos, tickNanos);
     }
 
     /// Called when a server sends a message to a client.
     void onReply(TrackedServer server) {
-        if (server.state() == ServerState.LEADING) {
+        if (server.state == ServerState.LEADING) {
             onLeaderReply(server);
-        } else if (server.state() == ServerState.FOLLOWING || server.state() == ServerState.OBSERVING) {
-            long silence = server.nowNanos() - server.contact().leaderContactNanos();
+        } else if (server.state == ServerState.FOLLOWING || server.state == ServerState.OBSERVING) {
+            long silence = server.nowNanos - server.contact.leaderContactNanos();
             if (silence > syncLimitTicks * tickNanos) {
                 throw Guarantee.I_STALE_BOUND.violation(
                         "server %s replies to a client, but has received nothing from its leader for %s ms",
@@ -41,9 +41,9 @@ final class StalenessChecker {
 
     private void onLeaderReply(TrackedServer leader) {
         long limit = (syncLimitTicks + LEADERS_SLACK_TICKS) * tickNanos;
-        QuorumRule voters = new QuorumRule(leader.configFiles().current().current());
-        boolean heard = voters.isQuorum(
-                servers, other -> other == leader || leader.contact().silenceNanos(other.id()) <= limit);
+        QuorumRule voters = new QuorumRule(leader.configFiles.current().current());
+        boolean heard =
+                voters.isQuorum(servers, other -> other == leader || leader.contact.silenceNanos(other.id()) <= limit);
         if (!heard) {
             throw Guarantee.I_STALE_BOUND.violation(
                     "leader %s replies to a client, but has lost contact with its quorum", leader);

@@ -7,6 +7,7 @@ import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.world.CompositeListener;
 import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class StateChecker extends CompositeListener {
     private final ReferenceStates states;
     private final SessionChecker sessions;
     private final RemovalChecker removals = new RemovalChecker();
-    private final ExpiryChecker expiry;
+    private final PerServer<ExpiryChecker> expiry;
     private final ReplayChecker replays;
 
     /// @param reference this checker applies committed txns to it; others may read it
@@ -33,10 +34,11 @@ public final class StateChecker extends CompositeListener {
         requests = new RequestTracker(conversations);
         states = new ReferenceStates(reference);
         sessions = new SessionChecker(states, roles, reference);
-        expiry = new ExpiryChecker(roles, conversations, tickMillis);
+        expiry = PerServer.acrossRestarts(_ -> new ExpiryChecker(roles, conversations, tickMillis));
         replays = new ReplayChecker(states, roles, random);
-        TouchReportChecker reports = new TouchReportChecker(roles, conversations, sessions::isLocal);
-        PingChecker pings = new PingChecker(roles, tickMillis);
+        SimulationListener reports =
+                PerServer.untilItStops(_ -> new TouchReportChecker(roles, conversations, sessions::isLocal));
+        SimulationListener pings = PerServer.untilItStops(_ -> new PingChecker(roles, tickMillis));
         TreeChecker trees = new TreeChecker(states, roles);
         SnapshotChecker snapshots = new SnapshotChecker(states, roles, trees, reload);
         // The order matters: listeners before `conversations` see the connections as they were before the step.
@@ -46,7 +48,7 @@ public final class StateChecker extends CompositeListener {
     private void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
         sessions.granted(server, conversation, session);
         if (!sessions.isLocal(session)) {
-            expiry.granted(server, conversation, session);
+            expiry.of(server).granted(server, conversation, session);
         }
     }
 

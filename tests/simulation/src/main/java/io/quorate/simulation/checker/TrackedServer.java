@@ -2,7 +2,11 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.LinkId;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The checker's record of one server, across crashes and restarts.
@@ -10,22 +14,31 @@ final class TrackedServer {
     private static final String BROADCAST = " - broadcast";
 
     private final ServerId id;
-    private final DiskChecker disk;
-    private final AppliedSequence sequence = new AppliedSequence();
-    private final ContactTimes contact = new ContactTimes();
-    private final ConfigFileChecker configFiles;
+    final DiskChecker disk;
+    final ConfigFileChecker configFiles;
+    final AppliedSequence sequence = new AppliedSequence();
+    final ContactTimes contact = new ContactTimes();
+    /// The open links of a leader or an observer master. Nothing depends on their order.
+    final Map<LinkId, LeaderLinkChecker> learnerLinks = new HashMap<>();
+    /// The checker of the server's link to its leader; null if there is no link.
+    @Nullable
+    LearnerLinkChecker linkChecker;
 
-    private boolean appliesAhead;
-    private boolean looksNew;
-    private String downReason = "it was never started";
+    /// Whether the server may apply committed txns before they are on its own disk.
+    boolean appliesAhead;
+    /// Whether the server cannot know by itself that its disk was wiped, or is an older copy.
+    boolean looksNew;
+    String downReason = "it was never started";
+    ServerState state = ServerState.LOOKING;
+    /// The role and phase, as the server reports them.
+    String detail = "down";
+    /// The history that the server's tree corresponds to.
+    TxnHistory applied;
+    /// The highest epoch for which the server has sent ACKEPOCH; -1 if none.
+    long acknowledgedEpoch = -1;
+    /// The time of the server's last tick, on its own clock.
+    long nowNanos;
     private @Nullable TxnHistory lost;
-
-    private ServerState state = ServerState.LOOKING;
-    private String detail = "down";
-    private TxnHistory applied;
-    private long acknowledgedEpoch = -1;
-    private long nowNanos;
-    private @Nullable LearnerLinkChecker linkChecker;
 
     TrackedServer(ServerId id, TxnHistory beginning, EnsembleConfig first) {
         this.id = id;
@@ -38,52 +51,15 @@ final class TrackedServer {
         return id;
     }
 
-    DiskChecker disk() {
-        return disk;
-    }
-
-    /// The txns that the server has applied since it began to serve.
-    AppliedSequence sequence() {
-        return sequence;
-    }
-
-    ContactTimes contact() {
-        return contact;
-    }
-
-    ConfigFileChecker configFiles() {
-        return configFiles;
-    }
-
     // ---- lifecycle
-
-    /// Sets whether the server may apply committed txns before they are on its own disk.
-    void appliesAhead(boolean does) {
-        appliesAhead = does;
-    }
-
-    boolean appliesAhead() {
-        return appliesAhead;
-    }
-
-    void setLooksNew(boolean does) {
-        looksNew = does;
-    }
-
-    /// Whether the server cannot know by itself that its disk was wiped, or is an older copy.
-    boolean looksNew() {
-        return looksNew;
-    }
-
-    String downReason() {
-        return downReason;
-    }
 
     void stopped(String why) {
         downReason = why;
         changed(ServerState.LOOKING, "down");
         linkChecker = null;
         contact.reset();
+        sequence.end();
+        learnerLinks.clear();
     }
 
     /// Whether the disk was damaged since the server last synchronized with a leader.
@@ -110,15 +86,6 @@ final class TrackedServer {
 
     // ---- role
 
-    ServerState state() {
-        return state;
-    }
-
-    /// The role and phase, as the server reports them.
-    String detail() {
-        return detail;
-    }
-
     void changed(ServerState newState, String newDetail) {
         state = newState;
         detail = newDetail;
@@ -142,43 +109,23 @@ final class TrackedServer {
         return disk.currentEpoch();
     }
 
-    /// The highest epoch for which the server has sent ACKEPOCH; -1 if none.
-    long acknowledgedEpoch() {
-        return acknowledgedEpoch;
-    }
+    // ---- links
 
-    void acknowledgedEpoch(long epoch) {
-        acknowledgedEpoch = epoch;
-    }
-
-    /// The checker of the server's link to its leader; null if there is no link.
+    /// Null unless `link` is the server's link to its leader.
     @Nullable
-    LearnerLinkChecker linkChecker() {
-        return linkChecker;
+    LearnerLinkChecker leaderOn(LinkId link) {
+        return linkChecker != null && linkChecker.isOn(link) ? linkChecker : null;
     }
 
-    void linkChecker(@Nullable LearnerLinkChecker begun) {
-        linkChecker = begun;
+    /// The learner at the other end of an open link; null if it has not sent its id.
+    @Nullable
+    ServerId learnerOn(LinkId link) {
+        LeaderLinkChecker checker = learnerLinks.get(link);
+        return checker == null ? null : checker.learner();
     }
 
-    // ---- state
-
-    /// The history that the server's tree corresponds to.
-    TxnHistory applied() {
-        return applied;
-    }
-
-    void applied(TxnHistory txnHistory) {
-        applied = txnHistory;
-    }
-
-    /// The time of the server's last tick, on its own clock.
-    long nowNanos() {
-        return nowNanos;
-    }
-
-    void setNow(long nanos) {
-        nowNanos = nanos;
+    Stream<LeaderLinkChecker> linksTo(ServerId learner) {
+        return learnerLinks.values().stream().filter(link -> learner.equals(link.learner()));
     }
 
     @Override

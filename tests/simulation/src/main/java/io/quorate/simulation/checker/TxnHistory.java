@@ -14,14 +14,20 @@ final class TxnHistory {
     private final @Nullable TxnHistory previous;
     private final @Nullable LoggedTxn txn;
     private final Zxid zxid;
-    private final int length;
-    private final long digest;
-    private final long proposedAtNanos;
+    /// The number of txns.
+    final int length;
+    /// The expected tree digest after the last txn.
+    final long digest;
+    final long proposedAtNanos;
 
     private boolean committed;
-    private @Nullable ServerId committedBy;
-    private long committedAtNanos;
-    private boolean exposed;
+    /// The server whose clock {@link #committedAtNanos} refers to; null if uncommitted, and for the empty history.
+    @Nullable
+    ServerId committedBy;
+
+    long committedAtNanos;
+    /// Whether a server has exposed this zxid to a client.
+    boolean exposed;
 
     private TxnHistory(
             @Nullable TxnHistory previous, @Nullable LoggedTxn txn, Zxid zxid, long digest, long proposedAtNanos) {
@@ -75,20 +81,6 @@ final class TxnHistory {
         return zxid.epoch();
     }
 
-    /// The number of txns.
-    int length() {
-        return length;
-    }
-
-    /// The expected tree digest after the last txn.
-    long digest() {
-        return digest;
-    }
-
-    long proposedAtNanos() {
-        return proposedAtNanos;
-    }
-
     /// Whether `other` is a prefix of this history, or equal to it.
     boolean contains(TxnHistory other) {
         TxnHistory at = this;
@@ -117,26 +109,6 @@ final class TxnHistory {
         committed = true;
         committedBy = by;
         committedAtNanos = atNanos;
-    }
-
-    /// The server whose clock {@link #committedAtNanos} refers to; null if uncommitted, and for the empty
-    /// history.
-    @Nullable
-    ServerId committedBy() {
-        return committedBy;
-    }
-
-    long committedAtNanos() {
-        return committedAtNanos;
-    }
-
-    /// Whether a server has exposed this zxid to a client.
-    boolean isExposed() {
-        return exposed;
-    }
-
-    void markExposed() {
-        exposed = true;
     }
 
     @Override

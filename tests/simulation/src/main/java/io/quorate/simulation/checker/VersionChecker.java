@@ -20,19 +20,13 @@ final class VersionChecker {
     /// The version that a conditional operation expects.
     private record Condition(String path, int expected, boolean ofAcl) {
         static @Nullable Condition of(@Nullable Request request) {
-            if (request instanceof Request.SetData(String path, var _, int version)) {
-                return of(path, version, false);
-            }
-            if (request instanceof Request.Delete(String path, int version)) {
-                return of(path, version, false);
-            }
-            if (request instanceof Request.Check(String path, int version)) {
-                return of(path, version, false);
-            }
-            if (request instanceof Request.SetAcl(String path, var _, int version)) {
-                return of(path, version, true);
-            }
-            return null;
+            return switch (request) {
+                case Request.SetData(String path, var _, int version) -> of(path, version, false);
+                case Request.Delete(String path, int version) -> of(path, version, false);
+                case Request.Check(String path, int version) -> of(path, version, false);
+                case Request.SetAcl(String path, var _, int version) -> of(path, version, true);
+                case null, default -> null;
+            };
         }
 
         private static @Nullable Condition of(@Nullable String path, int version, boolean ofAcl) {
@@ -69,7 +63,7 @@ final class VersionChecker {
             throw Guarantee.I_VERSION.violation(
                     "%s %s the condition that %s has version %s; actual: %s",
                     txn,
-                    succeeded ? "rejects" : "refuses",
+                    succeeded ? "accepts" : "rejects",
                     condition.path(),
                     expected,
                     facts == null ? "no znode" : versionOf(facts, condition));

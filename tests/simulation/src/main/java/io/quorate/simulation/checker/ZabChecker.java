@@ -100,24 +100,23 @@ public final class ZabChecker implements SimulationListener {
 
     @Override
     public void started(ServerView server, Recovered recovered) {
-        server(server.id()).appliesAhead(server.isForeign());
-        server(server.id()).setLooksNew(server.looksNew() || server.isRolledBack());
-        started(server.id(), recovered);
         TrackedServer tracked = server(server.id());
+        tracked.appliesAhead = server.isForeign();
+        tracked.looksNew = server.looksNew() || server.isRolledBack();
+        started(server.id(), recovered);
         Configurations found = server.configurations();
-        tracked.configFiles()
-                .checkRecovered(found, chain.newestIn(tracked.disk().history()));
+        tracked.configFiles.checkRecovered(found, chain.newestIn(tracked.disk.history()));
         chain.checkInUse(tracked, found);
     }
 
     @Override
     public void configured(ServerView server, EnsembleConfig config) {
-        server(server.id()).configFiles().lost();
+        server(server.id()).configFiles.lost();
     }
 
     @Override
     public void stopped(ServerView server, String why, boolean powerLost) {
-        stopped(server.id(), why);
+        server(server.id()).stopped(why);
     }
 
     @Override
@@ -145,15 +144,8 @@ public final class ZabChecker implements SimulationListener {
     void started(ServerId id, Recovered recovered) {
         TrackedServer server = server(id);
         recoveries.recovered(server, recovered);
-        server.applied(server.disk().history());
+        server.applied = server.disk.history();
         commits.checkDurable(server);
-    }
-
-    void stopped(ServerId id, String why) {
-        TrackedServer server = server(id);
-        server.stopped(why);
-        server.sequence().end();
-        messages.stopped(server);
     }
 
     void damaged(ServerId id) {
@@ -163,13 +155,13 @@ public final class ZabChecker implements SimulationListener {
 
     void stored(ServerId id, Event answer) {
         TrackedServer server = server(id);
-        DiskChecker disk = server.disk();
+        DiskChecker disk = server.disk;
         TxnHistory before = disk.history();
         long accepted = disk.acceptedEpoch();
         long current = disk.currentEpoch();
         int orders = disk.pendingCommands();
         boolean replaced = disk.onResult(answer);
-        server.configFiles().durable(orders - disk.pendingCommands());
+        server.configFiles.durable(orders - disk.pendingCommands());
         if (replaced) {
             countDropped(before, disk.history());
             commits.checkDurable(server);
@@ -194,7 +186,7 @@ public final class ZabChecker implements SimulationListener {
 
     void stepped(ServerId id, Event event, List<Effect> effects, Tree tree) {
         TrackedServer server = server(id);
-        ServerState before = server.state();
+        ServerState before = server.state;
         if (event instanceof Event.Tick(long nowNanos, long _)) {
             staleness.ticked(server, nowNanos);
         }
@@ -207,7 +199,7 @@ public final class ZabChecker implements SimulationListener {
                 complete(server, effects);
             }
         }
-        server.configFiles().stepBegins();
+        server.configFiles.stepBegins();
         effects.forEach(effect -> onEffect(server, effect));
         applied.stepped(server, event, tree);
         effects.forEach(effect -> checkAfterStep(server, effect, before));
@@ -216,18 +208,18 @@ public final class ZabChecker implements SimulationListener {
     /// Runs before the step's other effects, because a new leader's first proposals precede its state change.
     private void establish(TrackedServer leader, ServerState state, String detail) {
         changed(leader, state, detail);
-        TxnHistory history = leader.disk().pendingHistory();
+        TxnHistory history = leader.disk.pendingHistory();
         epochs.established(leader, history);
         commits.established(leader, history);
         checkMayLead(leader);
         leader.markRepaired();
-        counters.count(leader.appliesAhead() ? "epoch established by ZooKeeper" : "epoch established");
+        counters.count(leader.appliesAhead ? "epoch established by ZooKeeper" : "epoch established");
     }
 
     private void complete(TrackedServer leader, List<Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.SaveConfigurations(Configurations next)) {
-                TxnHistory history = leader.disk().pendingHistory();
+                TxnHistory history = leader.disk.pendingHistory();
                 if (chain.completed(next, history)) {
                     completed.accept(next.current().text());
                 }
@@ -238,7 +230,7 @@ public final class ZabChecker implements SimulationListener {
 
     /// The server must be allowed to lead by its previous configuration or by the one that is active now.
     private void checkMayLead(TrackedServer leader) {
-        EnsembleConfig before = leader.configFiles().current().current();
+        EnsembleConfig before = leader.configFiles.current().current();
         EnsembleConfig after = chain.active().config();
         if (!before.mayLead(leader.id()) && !after.mayLead(leader.id())) {
             throw Guarantee.I_CONFIG_LEADER.violation(
@@ -252,9 +244,10 @@ public final class ZabChecker implements SimulationListener {
             case Effect.Append(LoggedTxn txn) -> append(server, txn);
             case Effect.SaveEpochs(long accepted, long current) -> {
                 epochs.onSaveCurrentEpoch(server, current);
-                server.disk().saveEpochs(accepted, current);
+                server.disk.saveEpochs(accepted, current);
             }
-            case Effect.TruncateLog(Zxid zxid) -> truncate(server, zxid);
+            case Effect.TruncateLog(Zxid zxid) ->
+                server.disk.truncate(proposals.require(zxid, "truncates its log after", server));
             case Effect.InstallSnapshot(Tree tree) -> install(server, tree);
             case Effect.ReplaceState _ ->
                 throw new IllegalStateException("the simulation does not support restoring a snapshot");
@@ -265,7 +258,7 @@ public final class ZabChecker implements SimulationListener {
             case Effect.CloseLink(var link) -> messages.dropped(server, link);
             case Effect.SendNotification(var to, var notification) -> {
                 notificationRate.onNotification(server, to);
-                if (!server.configFiles().changedInThisStep()) {
+                if (!server.configFiles.changedInThisStep()) {
                     // After a configuration change, the server may send one more vote before the election
                     // restarts.
                     epochs.voted(server, notification);
@@ -273,8 +266,8 @@ public final class ZabChecker implements SimulationListener {
             }
             case Effect.StateChanged(var state, var detail) -> changed(server, state, detail);
             case Effect.SaveConfigurations(Configurations next) -> {
-                server.configFiles().checkVersionIncreases(next);
-                server.configFiles().onSaveRequested(next, server.disk().pendingCommands());
+                server.configFiles.checkVersionIncreases(next);
+                server.configFiles.onSaveRequested(next, server.disk.pendingCommands());
                 activated(server, next.current());
             }
             case Effect.SendToClient _,
@@ -303,13 +296,13 @@ public final class ZabChecker implements SimulationListener {
         TxnHistory change = proposals.find(new Zxid(config.version()));
         if (server.isEstablished()
                 && change != null
-                && server.disk().pendingHistory().contains(change)) {
+                && server.disk.pendingHistory().contains(change)) {
             commits.commit(server, change);
         }
     }
 
     private void append(TrackedServer server, LoggedTxn txn) {
-        DiskChecker disk = server.disk();
+        DiskChecker disk = server.disk;
         TxnHistory end = disk.pendingHistory();
         if (server.isEstablished()) {
             TxnHistory proposed = proposals.propose(server, txn, end);
@@ -329,14 +322,10 @@ public final class ZabChecker implements SimulationListener {
         disk.append(txnHistory);
     }
 
-    private void truncate(TrackedServer server, Zxid zxid) {
-        server.disk().truncate(proposals.require(zxid, "truncates its log after", server));
-    }
-
     private void install(TrackedServer server, Tree tree) {
         TxnHistory received = proposals.require(tree.zxid(), "installs a snapshot at", server);
         AppliedChecker.checkTree(server, received, tree);
-        server.disk().install(received);
+        server.disk.install(received);
     }
 
     private void changed(TrackedServer server, ServerState state, String detail) {
@@ -344,13 +333,13 @@ public final class ZabChecker implements SimulationListener {
             // The leader passed through the earlier phases in this same step.
             return;
         }
-        if (!server.detail().equals(detail)) {
-            counters.count("role " + phase(server.detail()) + " -> " + phase(detail));
+        if (!server.detail.equals(detail)) {
+            counters.count("role " + phase(server.detail) + " -> " + phase(detail));
             server.changed(state, detail);
         }
         if (state == ServerState.LOOKING) {
-            server.contact().reset();
-            server.linkChecker(null);
+            server.contact.reset();
+            server.linkChecker = null;
         }
     }
 
@@ -366,7 +355,7 @@ public final class ZabChecker implements SimulationListener {
             checkReadOnlyReply(server, message);
         } else if (effect instanceof Effect.SendToClient(var _, var message)) {
             commits.onSentToClient(server, message, proposals);
-            if (server.state() == before) {
+            if (server.state == before) {
                 staleness.onReply(server);
             }
         } else if (effect instanceof Effect.SaveConfigurations(Configurations next)) {
@@ -384,9 +373,9 @@ public final class ZabChecker implements SimulationListener {
     /// A read-only server serves its own state, even if that is truncated later.
     private static void checkReadOnlyReply(TrackedServer server, ServerMessage message) {
         if (message instanceof ServerMessage.Reply(int _, Zxid zxid, var _, var _)
-                && !zxid.equals(server.applied().zxid())) {
+                && !zxid.equals(server.applied.zxid())) {
             throw Guarantee.I_READ_ONLY.violation(
-                    "server %s has no leader and is at %s, but sends %s", server, server.applied(), message);
+                    "server %s has no leader and is at %s, but sends %s", server, server.applied, message);
         }
     }
 
@@ -400,10 +389,6 @@ public final class ZabChecker implements SimulationListener {
 
     Collection<TrackedServer> servers() {
         return servers.values();
-    }
-
-    MessageChecker messages() {
-        return messages;
     }
 
     TrackedServer server(ServerId id) {

@@ -101,29 +101,26 @@ final class ElectionNetwork {
         }
 
         private void send(Channel through, byte[] notification) {
-            through.send(notification.length, () -> {
-                ServerProcess process = to.process();
-                if (process != null) {
-                    process.post(new Event.NotificationReceived(from.id(), ElectionCodec.read(notification)));
-                }
-            });
+            through.send(
+                    notification.length,
+                    () -> post(new Event.NotificationReceived(from.id(), ElectionCodec.read(notification))));
         }
 
         void disconnect() {
             if (channel != null) {
                 channel.breakOff();
                 channel = null;
-                world.scheduler().after(random.nextLong(RECONNECTION_NANOS), this::notifyPeerLost);
+                world.scheduler().after(random.nextLong(RECONNECTION_NANOS), () -> post(new Event.PeerLost(from.id())));
             }
             if (lastNotification != null) {
                 reconnect(random.nextLong(RECONNECTION_NANOS));
             }
         }
 
-        private void notifyPeerLost() {
+        private void post(Event event) {
             ServerProcess process = to.process();
             if (process != null) {
-                process.post(new Event.PeerLost(from.id()));
+                process.post(event);
             }
         }
 

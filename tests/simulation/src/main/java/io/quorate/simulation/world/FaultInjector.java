@@ -267,7 +267,7 @@ public final class FaultInjector {
     public void purge(int server, int retainedSnapshots) {
         ServerProcess process = machine(server).process();
         if (process != null) {
-            process.purge(retainedSnapshots);
+            process.storageThreads().purge(retainedSnapshots);
         }
     }
 

@@ -13,7 +13,9 @@ import io.quorate.transport.quorum.IncomingSnapshots;
 import io.quorate.transport.quorum.SharedSnapshotEncodings;
 import io.quorate.transport.quorum.SnapshotMessage;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One end of a connection between a learner and a leader. Messages travel in their real wire format.
@@ -99,7 +101,7 @@ final class LinkEnd {
         if (transfer == null) {
             message.run();
         } else {
-            transfer.enqueue(message);
+            transfer.queued.add(message);
         }
     }
 
@@ -126,18 +128,8 @@ final class LinkEnd {
     /// Streams txns from the log, as fast as the receiver reads them.
     void sendLog(World world, MissedTxns txns) {
         sendInOrder(() -> {
-            transfer = new LogTransfer(
-                    world,
-                    owner,
-                    txns,
-                    (piece, taken) -> out.send(piece.length, () -> {
-                        far().arrived(piece);
-                        reportProgress();
-                        taken.run();
-                    }),
-                    () -> transfer = null,
-                    this::fail);
-            transfer.start();
+            transfer = new LogTransfer(world, txns);
+            transfer.resumeLater();
         });
     }
 
@@ -186,14 +178,14 @@ final class LinkEnd {
     /// Closes this end. The other end notices after it has received all earlier messages.
     void close() {
         end();
-        owner.connections().forget(id);
         out.finish(() -> far().lost());
     }
 
     /// Notifies the owner that the connection is lost.
     void lost() {
         if (!closed) {
-            breakSilently();
+            end();
+            breakOff();
             owner.post(new Event.LinkLost(id));
         }
     }
@@ -205,6 +197,7 @@ final class LinkEnd {
 
     private void end() {
         closed = true;
+        owner.connections().forget(id);
         if (incoming != null) {
             // A snapshot is simulated as one message. If the link breaks, half of it has arrived.
             incoming.feed(snapshotInFlight, 0, snapshotInFlight.length / 2);
@@ -216,9 +209,60 @@ final class LinkEnd {
         }
     }
 
-    private void breakSilently() {
-        end();
-        owner.connections().forget(id);
-        out.breakOff();
+    /// Streams a part of the txn log, reading the next piece when the previous one has arrived. Later messages are
+    /// queued until the end. The log files may change during the transfer.
+    private final class LogTransfer {
+        private static final long MAX_PIECE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+        private final World world;
+        private final MissedTxns txns;
+        private final ArrayDeque<Runnable> queued = new ArrayDeque<>();
+        private boolean stopped;
+
+        LogTransfer(World world, MissedTxns txns) {
+            this.world = world;
+            this.txns = txns;
+        }
+
+        void stop() {
+            stopped = true;
+            queued.clear();
+        }
+
+        void resumeLater() {
+            world.scheduler().after(owner.machine().random().nextLong(MAX_PIECE_DELAY_NANOS), this::resume);
+        }
+
+        private void resume() {
+            if (!stopped && owner.canRunNow(this::resume)) {
+                owner.useDisk(this::sendNext);
+            }
+        }
+
+        private void sendNext() {
+            byte @Nullable [] piece;
+            try {
+                piece = txns.next();
+            } catch (IOException e) {
+                stopped = true;
+                world.count("log unreadable while it was sent");
+                owner.post(txns.failed(String.valueOf(e.getMessage())));
+                fail();
+                return;
+            }
+            if (piece != null) {
+                out.send(piece.length, () -> {
+                    far().arrived(piece);
+                    reportProgress();
+                    resumeLater();
+                });
+                return;
+            }
+            stopped = true;
+            world.count("history sent from the log");
+            owner.post(txns.sent());
+            transfer = null;
+            queued.forEach(Runnable::run);
+        }
     }
 }

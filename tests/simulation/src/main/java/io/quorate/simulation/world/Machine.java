@@ -475,7 +475,7 @@ public final class Machine implements ServerView {
         boolean wasSlow = diskSlowness > 1;
         diskSlowness = 1;
         if (wasSlow && process != null) {
-            process.diskRepaired();
+            process.storageThreads().diskRepaired();
         }
         diskIsRepaired = true;
         if (foreign != null) {

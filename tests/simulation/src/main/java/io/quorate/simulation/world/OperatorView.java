@@ -11,7 +11,6 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// The operator's view of the ensemble: the newest configuration that any server has reported, and the intended
 /// address of each server.
@@ -91,18 +90,9 @@ public final class OperatorView {
     /// server's vote does not count until a reconfiguration adds it.
     EnsembleConfig initialConfigFor(ServerId server) {
         EnsembleConfig known = newest();
-        Member own = known.member(server);
-        if (own != null || known.groups() != null) {
-            return withObserver(known, server, own).withVersion(0);
-        }
+        Member.Role role = known.groups() == null ? Member.Role.PARTICIPANT : Member.Role.OBSERVER;
         SortedMap<ServerId, Member> members = new TreeMap<>(known.members());
-        members.put(server, member(server, Member.Role.PARTICIPANT));
-        return new EnsembleConfig(members, 0);
-    }
-
-    private EnsembleConfig withObserver(EnsembleConfig known, ServerId server, @Nullable Member own) {
-        SortedMap<ServerId, Member> members = new TreeMap<>(known.members());
-        members.put(server, own == null ? member(server, Member.Role.OBSERVER) : own);
+        members.putIfAbsent(server, member(server, role));
         return new EnsembleConfig(members, known.groups(), 0);
     }
 }

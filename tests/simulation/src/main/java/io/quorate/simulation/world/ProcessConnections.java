@@ -29,8 +29,8 @@ final class ProcessConnections {
             new TreeMap<>(Comparator.comparingLong(ConnectionId::value));
     private final IncomingSnapshots snapshots =
             new IncomingSnapshots(zxid -> new TreeReceiver(zxid, new TreeBuilder()), JuteReader.MAX_BUFFER_BYTES);
-    private boolean acceptsLearners;
-    private boolean acceptsObservers;
+    boolean acceptsLearners;
+    boolean acceptsObservers;
     private long lastAccepted;
 
     ProcessConnections(World world, ServerProcess process) {
@@ -39,14 +39,6 @@ final class ProcessConnections {
     }
 
     // ---- peers
-
-    void acceptLearners(boolean open) {
-        acceptsLearners = open;
-    }
-
-    void acceptObservers(boolean open) {
-        acceptsObservers = open;
-    }
 
     /// @param observers true for the observer master port, false for the quorum port
     boolean accepts(boolean observers) {

@@ -300,8 +300,8 @@ final class ServerProcess {
         scheduleBatch(0);
     }
 
-    void diskRepaired() {
-        storageThreads.diskRepaired();
+    StorageThreads storageThreads() {
+        return storageThreads;
     }
 
     /// Whether the process is running and not paused. If it is paused, schedules `later` for the end of the
@@ -412,10 +412,10 @@ final class ServerProcess {
                 world.elections().sendNotification(machine, to, notification);
             case Effect.ConnectToLeader(var link, var leader, long timeoutMillis) ->
                 world.links().startConnecting(this, link, leader, false, timeoutMillis);
-            case Effect.AcceptLearners(boolean open) -> connections.acceptLearners(open);
+            case Effect.AcceptLearners(boolean open) -> connections.acceptsLearners = open;
             case Effect.ConnectToObserverMaster(var link, var master, long timeoutMillis) ->
                 world.links().startConnecting(this, link, master, true, timeoutMillis);
-            case Effect.AcceptObservers(boolean open) -> connections.acceptObservers(open);
+            case Effect.AcceptObservers(boolean open) -> connections.acceptsObservers = open;
             case Effect.SendToPeer(var link, var message) -> connections.send(link, message);
             case Effect.SendSnapshot order -> connections.sendSnapshot(order);
             case Effect.SearchLog order -> storageThreads.scanLog(order);
@@ -459,15 +459,6 @@ final class ServerProcess {
         } catch (ProcessKilled _) {
             machine.kill("killed during a write");
         }
-    }
-
-    /// @param newest the zxid of a snapshot that is now on disk
-    void onFilesChanged(Zxid newest) {
-        world.listeners().filesChanged(machine, newest);
-    }
-
-    void purge(int retained) {
-        storageThreads.purge(retained);
     }
 
     /// Ends the process and drops its pending work. Peers and clients may or may not notice.

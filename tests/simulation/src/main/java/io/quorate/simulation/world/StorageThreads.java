@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates the storage thread and the snapshot thread of a process. Queued commands are written as one batch
@@ -32,7 +34,8 @@ final class StorageThreads {
 
     private final World world;
     private final ServerProcess process;
-    private final Store store;
+    private final Machine machine;
+    private final Consumer<List<Effect.StorageCommand>> store;
     private final @Nullable DataDirectory directory;
     private final ArrayDeque<Tree> snapshots = new ArrayDeque<>();
     private List<Effect.StorageCommand> waiting = new ArrayList<>();
@@ -50,15 +53,11 @@ final class StorageThreads {
     StorageThreads(World world, ServerProcess process, @Nullable DataDirectory directory) {
         this.world = world;
         this.process = process;
+        machine = process.machine();
         this.directory = directory;
-        ForeignServer foreign = process.machine().foreign();
         store = directory == null
-                ? new Store.ForeignStore(
-                        Objects.requireNonNull(foreign), process.machine(), this::snapshotLater, this::done)
-                : new Store.QuorateStore(
-                        directory,
-                        new StorageWork(
-                                directory, process.machine().configFiles().open(), this::snapshotLater, this::done));
+                ? this::executeOnModel
+                : new StorageWork(directory, machine.configFiles().open(), this::snapshotLater, this::done)::execute;
     }
 
     void submit(Effect.StorageCommand order) {
@@ -77,7 +76,7 @@ final class StorageThreads {
 
     private void finishLater() {
         int current = ++completionNumber;
-        world.scheduler().after(process.machine().flushNanos(), () -> finish(current));
+        world.scheduler().after(machine.flushNanos(), () -> finish(current));
     }
 
     /// Reschedules the current batch at normal disk speed.
@@ -89,8 +88,8 @@ final class StorageThreads {
 
     private void finish(int current) {
         if (current == completionNumber && process.canRunNow(() -> finish(current))) {
-            FaultyDisk disk = process.machine().disk();
-            disk.interruptedBy(WayBack.sampling(world, process.machine()));
+            FaultyDisk disk = machine.disk();
+            disk.interruptedBy(WayBack.sampling(world, machine));
             process.useDisk(this::executeBatch);
             disk.interruptedBy(null);
             busy = false;
@@ -102,12 +101,31 @@ final class StorageThreads {
         List<Effect.StorageCommand> orders = batch;
         batch = List.of();
         storageFailed = true;
-        store.execute(orders);
+        store.accept(orders);
         storageFailed = false;
     }
 
+    private void executeOnModel(List<Effect.StorageCommand> orders) {
+        if (onModel(model -> model.execute(orders, this::done))) {
+            for (Effect.StorageCommand order : orders) {
+                if (order instanceof Effect.TakeSnapshot(Tree tree)) {
+                    snapshotLater(tree);
+                }
+            }
+        }
+    }
+
+    /// Writes to the disk of a ZooKeeper model, and ends its process if that fails.
+    private boolean onModel(Predicate<ForeignServer> write) {
+        boolean written = write.test(Objects.requireNonNull(machine.foreign()));
+        if (!written) {
+            machine.kill("its disk failed");
+        }
+        return written;
+    }
+
     private void done(Event answer) {
-        world.listeners().stored(process.machine(), answer);
+        world.listeners().stored(machine, answer);
         process.post(answer);
     }
 
@@ -116,7 +134,7 @@ final class StorageThreads {
     private void snapshotLater(Tree tree) {
         snapshots.add(tree);
         if (snapshots.size() == 1) {
-            world.scheduler().after(process.machine().random().nextLong(SNAPSHOT_NANOS), this::snapshot);
+            world.scheduler().after(machine.random().nextLong(SNAPSHOT_NANOS), this::snapshot);
         }
     }
 
@@ -125,7 +143,7 @@ final class StorageThreads {
             return;
         }
         Tree tree = snapshots.getFirst();
-        FaultyDisk disk = process.machine().disk();
+        FaultyDisk disk = machine.disk();
         interleaveStorageThread(disk);
         process.useDisk(() -> {
             housekeeping(() -> write(tree));
@@ -139,9 +157,9 @@ final class StorageThreads {
     }
 
     private void write(Tree tree) {
-        if (store.writeSnapshot(tree)) {
+        if (directory == null ? onModel(model -> model.writeSnapshot(tree)) : directory.writeSnapshot(tree)) {
             world.count("snapshot taken");
-            process.onFilesChanged(tree.zxid());
+            world.listeners().filesChanged(machine, tree.zxid());
         } else {
             world.count("snapshot discarded after a history change");
         }
@@ -153,7 +171,7 @@ final class StorageThreads {
         try {
             work.run();
         } catch (StorageFailure failure) {
-            if (storageFailed || directory == null || !process.machine().hasDiskErrors()) {
+            if (storageFailed || directory == null || !machine.hasDiskErrors()) {
                 throw failure;
             }
             world.count("snapshot or purge failed");
@@ -164,7 +182,7 @@ final class StorageThreads {
     /// only while the snapshot thread writes its temporary file, as it holds no lock then. It holds one
     /// while it renames the file.
     private void interleaveStorageThread(FaultyDisk disk) {
-        int[] operationsLeft = {process.machine().random().nextInt(TYPICAL_MAX_OPERATIONS)};
+        int[] operationsLeft = {machine.random().nextInt(TYPICAL_MAX_OPERATIONS)};
         disk.interruptedBy((operation, path) -> {
             if (path.toString().contains(DataDirectory.UNFINISHED_PREFIX)
                     && operationsLeft[0]-- == 0
@@ -180,7 +198,7 @@ final class StorageThreads {
 
     /// Scans the log after a random delay, as the reader thread also serves other learners.
     void scanLog(Effect.SearchLog order) {
-        world.scheduler().after(process.machine().random().nextLong(MAX_SCAN_DELAY_NANOS), () -> scanLogNow(order));
+        world.scheduler().after(machine.random().nextLong(MAX_SCAN_DELAY_NANOS), () -> scanLogNow(order));
     }
 
     private void scanLogNow(Effect.SearchLog order) {
@@ -198,23 +216,21 @@ final class StorageThreads {
 
     MissedTxns read(Effect.SendLog order) {
         int[] piecesBytes = {1, 500, 20_000};
-        return new MissedTxns(
-                log(), order, piecesBytes[process.machine().random().nextInt(piecesBytes.length)]);
+        return new MissedTxns(log(), order, piecesBytes[machine.random().nextInt(piecesBytes.length)]);
     }
 
     private TxnLog log() {
-        return Invariant.requireNonNull(
-                        directory,
-                        "server %s has no log files",
-                        process.machine().id())
+        return Invariant.requireNonNull(directory, "server %s has no log files", machine.id())
                 .log();
     }
 
     void purge(int retained) {
         process.useDisk(() -> housekeeping(() -> {
-            store.purge(retained);
+            if (directory != null) { // The model keeps only a few snapshots anyway.
+                directory.purge(retained);
+            }
             world.count("purge");
-            process.onFilesChanged(process.logic().tree().zxid());
+            world.listeners().filesChanged(machine, process.logic().tree().zxid());
         }));
     }
 
@@ -225,9 +241,9 @@ final class StorageThreads {
         for (Effect.StorageCommand order : batch) {
             world.count("stopped with pending " + order.getClass().getSimpleName());
         }
-        if (!batch.isEmpty() && process.machine().random().nextBoolean()) {
-            FaultyDisk disk = process.machine().disk();
-            disk.losePowerDuringOperation(1 + process.machine().random().nextInt(TYPICAL_MAX_OPERATIONS));
+        if (!batch.isEmpty() && machine.random().nextBoolean()) {
+            FaultyDisk disk = machine.disk();
+            disk.losePowerDuringOperation(1 + machine.random().nextInt(TYPICAL_MAX_OPERATIONS));
             try {
                 executeBatch();
                 world.count("stopped after a write, before its result");
@@ -239,7 +255,7 @@ final class StorageThreads {
         waiting.clear();
         snapshots.clear();
         if (directory != null) {
-            WayBack.check(world, process.machine());
+            WayBack.check(world, machine);
         }
     }
 }

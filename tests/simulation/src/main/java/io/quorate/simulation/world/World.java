@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The simulated world of one run: time, randomness, machines and network. {@link #step} advances it, and
+/// The simulated world of one run: time, randomness, machines and network. Its {@link Scheduler} advances it, and
 /// {@link FaultInjector} injects faults.
 public final class World implements ClientNetwork {
     private final EnsembleSettings setting;
@@ -51,11 +51,6 @@ public final class World implements ClientNetwork {
             machines.put(id, new Machine(this, id));
         }
         operatorView = new OperatorView(this);
-    }
-
-    /// Runs the next scheduled task.
-    public void step() {
-        scheduler.step();
     }
 
     /// Runs all tasks that are due until `nanos`.

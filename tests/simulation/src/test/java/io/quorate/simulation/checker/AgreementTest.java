@@ -5,6 +5,8 @@ import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
 import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
 import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
 import static io.quorate.simulation.checker.ScriptedEnsemble.down;
+import static io.quorate.simulation.checker.ScriptedEnsemble.to;
+import static io.quorate.simulation.checker.ScriptedEnsemble.toLeader;
 import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -41,7 +43,7 @@ class AgreementTest {
         assertThat(told).isEmpty();
         ensemble.apply(LEADER, first);
         ensemble.apply(LEADER, second);
-        ensemble.emit(LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.Commit(second.zxid())));
+        ensemble.emit(LEADER, to(ONE, new PeerMessage.Commit(second.zxid())));
         assertThat(told).containsExactly(first, second);
         assertThat(ensemble.checker.isCommitted(first.zxid())).isTrue();
     }
@@ -51,7 +53,7 @@ class AgreementTest {
     @Test
     void aLeaderGivesAZxidOnce() {
         LoggedTxn txn = ensemble.propose(1, 1);
-        assertViolates(Guarantee.I_ZXID_UNIQUE, () -> ensemble.emit(LEADER, new Effect.Append(txn)));
+        ensemble.assertRejects(Guarantee.I_ZXID_UNIQUE, LEADER, new Effect.Append(txn));
     }
 
     @Test
@@ -66,21 +68,21 @@ class AgreementTest {
 
     @Test
     void aFollowerLogsNothingThatWasNotProposed() {
-        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+        ensemble.assertRejects(Guarantee.I_INTEGRITY, ONE, new Effect.Append(ensemble.txn(1, 1, "/a")));
     }
 
     @Test
     void aFollowerLogsWhatWasProposedToTheLastByte() {
         LoggedTxn other = ensemble.txn(1, 1, "/other");
         ensemble.propose(1, 1);
-        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE, new Effect.Append(other)));
+        ensemble.assertRejects(Guarantee.I_INTEGRITY, ONE, new Effect.Append(other));
     }
 
     @Test
     void aFollowerLeavesNothingOutOfItsLog() {
         ensemble.propose(1, 1);
         LoggedTxn second = ensemble.propose(1, 2);
-        assertViolates(Guarantee.I_LOG_CONTIGUOUS, () -> ensemble.emit(ONE, new Effect.Append(second)));
+        ensemble.assertRejects(Guarantee.I_LOG_CONTIGUOUS, ONE, new Effect.Append(second));
     }
 
     @Test
@@ -95,7 +97,7 @@ class AgreementTest {
         ensemble.adopt(TWO, 2);
         ensemble.establish(LEADER);
         LoggedTxn next = ensemble.propose(2, 1);
-        assertViolates(Guarantee.I_PREFIX, () -> ensemble.emit(ONE, new Effect.Append(next)));
+        ensemble.assertRejects(Guarantee.I_PREFIX, ONE, new Effect.Append(next));
     }
 
     // ---- commits
@@ -105,9 +107,7 @@ class AgreementTest {
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.flush(LEADER, txn);
         ensemble.receiveProposal(ONE, txn);
-        assertViolates(
-                Guarantee.I_QUORUM_COMMIT,
-                () -> ensemble.emit(LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.Commit(txn.zxid()))));
+        ensemble.assertRejects(Guarantee.I_QUORUM_COMMIT, LEADER, to(ONE, new PeerMessage.Commit(txn.zxid())));
     }
 
     @Test
@@ -137,10 +137,10 @@ class AgreementTest {
         CommitChecker commits =
                 new CommitChecker(List.of(alone), new ConfigChainChecker(standalone, beginning), beginning);
         TxnHistory committed = beginning.append(ensemble.txn(1, 1, "/a"), 0);
-        alone.disk().restarted(committed, 1, 1);
+        alone.disk.restarted(committed, 1, 1);
         commits.commit(alone, committed);
         TxnHistory other = beginning.append(ensemble.txn(2, 1, "/b"), 0);
-        alone.disk().restarted(other, 2, 2);
+        alone.disk.restarted(other, 2, 2);
         assertViolates(Guarantee.I_PREFIX, () -> commits.commit(alone, other));
     }
 
@@ -196,7 +196,7 @@ class AgreementTest {
         ensemble.apply(LEADER, txn);
         Tree tree = ensemble.tree(LEADER);
         ensemble.setTree(LEADER, Tree.initial());
-        assertViolates(Guarantee.I_SNAPSHOT, () -> ensemble.emit(LEADER, new Effect.TakeSnapshot(tree)));
+        ensemble.assertRejects(Guarantee.I_SNAPSHOT, LEADER, new Effect.TakeSnapshot(tree));
     }
 
     // ---- reconfiguration
@@ -207,10 +207,10 @@ class AgreementTest {
         ensemble.logAndAck(ONE, change);
         ensemble.receiveProposal(TWO, change);
         ensemble.flush(TWO, change); // but has not sent its ACK yet
-        var toOne = new Effect.SendToPeer(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), ONE));
-        var toTwo = new Effect.SendToPeer(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), TWO));
+        var toOne = to(ONE, new PeerMessage.CommitAndActivate(change.zxid(), ONE));
+        var toTwo = to(ONE, new PeerMessage.CommitAndActivate(change.zxid(), TWO));
         ensemble.emit(LEADER, toOne);
-        assertViolates(Guarantee.I_CONFIG_HANDOVER, () -> ensemble.emit(LEADER, toTwo));
+        ensemble.assertRejects(Guarantee.I_CONFIG_HANDOVER, LEADER, toTwo);
     }
 
     /// The follower lost its link before it could acknowledge the reconfiguration, and has it when it rejoins.
@@ -221,7 +221,7 @@ class AgreementTest {
         ensemble.receiveProposal(ONE, change);
         ensemble.flush(ONE, change);
         ensemble.rejoin(ONE, 1, change.zxid());
-        ensemble.emit(LEADER, new Effect.SendToPeer(down(TWO), new PeerMessage.CommitAndActivate(change.zxid(), ONE)));
+        ensemble.emit(LEADER, to(TWO, new PeerMessage.CommitAndActivate(change.zxid(), ONE)));
     }
 
     /// A leader without connected learners sends no COMMITANDACTIVATE.
@@ -248,11 +248,8 @@ class AgreementTest {
             ensemble.logAndAck(ONE, txn);
             ensemble.logAndAck(TWO, txn);
         }
-        ensemble.emit(
-                LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), LEADER)));
-        assertViolates(
-                Guarantee.I_CONFIG_LEADER,
-                () -> ensemble.emit(LEADER, new Effect.SendToPeer(down(ONE), new PeerMessage.Commit(next.zxid()))));
+        ensemble.emit(LEADER, to(ONE, new PeerMessage.CommitAndActivate(change.zxid(), LEADER)));
+        ensemble.assertRejects(Guarantee.I_CONFIG_LEADER, LEADER, to(ONE, new PeerMessage.Commit(next.zxid())));
     }
 
     // ---- applied sequences
@@ -265,7 +262,7 @@ class AgreementTest {
     @Test
     void aSequenceHasNoHolesAndNoStepsBack() {
         TrackedServer server = tracked(1);
-        AppliedSequence sequence = server.sequence();
+        AppliedSequence sequence = server.sequence;
         sequence.begin(Zxid.of(1, 5));
         sequence.add(server, Zxid.of(1, 6));
         assertViolates(Guarantee.I_LOCAL_PRIMARY, () -> sequence.add(server, Zxid.of(1, 8)));
@@ -279,11 +276,11 @@ class AgreementTest {
     void ofTwoSequencesOneIsPartOfTheOther() {
         TrackedServer one = tracked(1);
         TrackedServer two = tracked(2);
-        one.sequence().begin(Zxid.ZERO);
-        two.sequence().begin(Zxid.ZERO);
-        one.sequence().add(one, Zxid.of(1, 1));
+        one.sequence.begin(Zxid.ZERO);
+        two.sequence.begin(Zxid.ZERO);
+        one.sequence.add(one, Zxid.of(1, 1));
         AppliedChecker.checkAgreement(one, List.of(one, two));
-        two.sequence().add(two, Zxid.of(2, 1));
+        two.sequence.add(two, Zxid.of(2, 1));
         assertViolates(Guarantee.I_AGREEMENT, () -> AppliedChecker.checkAgreement(one, List.of(one, two)));
     }
 
@@ -292,12 +289,12 @@ class AgreementTest {
     @Test
     void clientsSeeOnlyWhatIsCommitted() {
         LoggedTxn txn = ensemble.propose(1, 1);
-        assertViolates(Guarantee.I_ACKED, () -> ensemble.emit(LEADER, Replies.ok(txn.zxid())));
+        ensemble.assertRejects(Guarantee.I_ACKED, LEADER, Replies.ok(txn.zxid()));
     }
 
     @Test
     void clientsGetOnlySessionsThatExist() {
-        assertViolates(Guarantee.I_ACKED, () -> ensemble.emit(LEADER, Replies.connectResponse(Txns.SESSION)));
+        ensemble.assertRejects(Guarantee.I_ACKED, LEADER, Replies.connectResponse(Txns.SESSION));
     }
 
     @Test
@@ -306,7 +303,7 @@ class AgreementTest {
         ensemble.sleep(ScriptedEnsemble.SYNC_LIMIT_TICKS);
         ensemble.emit(ONE, Replies.ok(Zxid.of(1, 1)));
         ensemble.sleep(1);
-        assertViolates(Guarantee.I_STALE_BOUND, () -> ensemble.emit(ONE, Replies.ok(Zxid.of(1, 1))));
+        ensemble.assertRejects(Guarantee.I_STALE_BOUND, ONE, Replies.ok(Zxid.of(1, 1)));
     }
 
     @Test
@@ -317,7 +314,7 @@ class AgreementTest {
             ensemble.emit(LEADER, Replies.ok(Zxid.of(1, 1)));
         }
         ensemble.sleep(1);
-        assertViolates(Guarantee.I_STALE_BOUND, () -> ensemble.emit(LEADER, Replies.ok(Zxid.of(1, 1))));
+        ensemble.assertRejects(Guarantee.I_STALE_BOUND, LEADER, Replies.ok(Zxid.of(1, 1)));
     }
 
     @Test
@@ -365,8 +362,6 @@ class AgreementTest {
     @Test
     void aLearnerWithoutALinkSendsNothing() {
         ensemble.startElection();
-        assertViolates(
-                Guarantee.I_MSG,
-                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.of(1, 1)))));
+        ensemble.assertRejects(Guarantee.I_MSG, ONE, toLeader(new PeerMessage.Ack(Zxid.of(1, 1))));
     }
 }

@@ -208,24 +208,17 @@ final class CheckedServer implements ServerView {
     }
 
     private void store(Effect effect) {
-        if (!(effect instanceof Effect.StorageCommand order)) {
-            return;
-        }
-        Event answer = switch (order) {
-            case Effect.SaveConfigurations _,
-                    Effect.SavePeerTxnLimits _,
-                    Effect.SaveRoster _,
-                    Effect.SaveRejoin _,
-                    Effect.KeepLostWrites _ -> null;
+        Event answer = switch (effect) {
             case Effect.Append(LoggedTxn txn) -> new Event.LogFlushed(txn.zxid());
             case Effect.SaveEpochs(long accepted, long current) -> new Event.EpochsSaved(accepted, current);
             case Effect.InstallSnapshot(Tree tree) -> new Event.SnapshotInstalled(tree.zxid());
             case Effect.ReplaceState(Tree tree) -> new Event.SnapshotInstalled(tree.zxid());
             case Effect.TakeSnapshot(Tree tree) -> new Event.SnapshotTaken(tree.zxid());
             case Effect.TruncateLog(Zxid zxid) -> new Event.TruncationRefused(zxid);
+            default -> null;
         };
         if (answer == null) {
-            // The command has no result event.
+            // The effect has no result event.
             return;
         }
         checker.stored(this, answer);

@@ -3,8 +3,8 @@ package io.quorate.simulation.checker;
 import static io.quorate.simulation.checker.ScriptedEnsemble.LEADER;
 import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
 import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
-import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
-import static io.quorate.simulation.checker.ScriptedEnsemble.down;
+import static io.quorate.simulation.checker.ScriptedEnsemble.to;
+import static io.quorate.simulation.checker.ScriptedEnsemble.toLeader;
 import static io.quorate.simulation.report.Violations.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,7 +89,7 @@ class EpochsTest {
     void aVoteNamesTheEpochOnDisk() {
         ensemble.startElection();
         ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 1));
-        assertViolates(Guarantee.I_EPOCH_PROMISE, () -> ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 2)));
+        ensemble.assertRejects(Guarantee.I_EPOCH_PROMISE, ONE, vote(ONE, Zxid.ZERO, 2));
     }
 
     @Test
@@ -97,7 +97,7 @@ class EpochsTest {
         LoggedTxn txn = ensemble.propose(1, 1);
         ensemble.receiveProposal(ONE, txn);
         ensemble.startElection();
-        assertViolates(Guarantee.I_NO_APPLY_AHEAD, () -> ensemble.emit(ONE, vote(ONE, txn.zxid(), 1)));
+        ensemble.assertRejects(Guarantee.I_NO_APPLY_AHEAD, ONE, vote(ONE, txn.zxid(), 1));
     }
 
     @Test
@@ -105,10 +105,8 @@ class EpochsTest {
         fresh.connect(ONE);
         fresh.acceptEpoch(LEADER, 1);
         fresh.acceptEpoch(ONE, 1);
-        assertViolates(
-                Guarantee.I_EPOCH_FENCE,
-                () -> fresh.emit(
-                        ONE, new Effect.SendToPeer(UP, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)))));
+        fresh.assertRejects(
+                Guarantee.I_EPOCH_FENCE, ONE, toLeader(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
     }
 
     @Test
@@ -126,9 +124,7 @@ class EpochsTest {
         ensemble.connect(ONE);
         ensemble.acceptEpoch(LEADER, 2);
         ensemble.acceptEpoch(ONE, 2);
-        assertViolates(
-                Guarantee.I_EPOCH_FENCE,
-                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(txn.zxid()))));
+        ensemble.assertRejects(Guarantee.I_EPOCH_FENCE, ONE, toLeader(new PeerMessage.Ack(txn.zxid())));
     }
 
     @Test
@@ -155,9 +151,7 @@ class EpochsTest {
     @Test
     void aFollowerAcknowledgesTheLeadersHistoryOnlyIfItHasIt() {
         withAStragglerInEpochTwo();
-        assertViolates(
-                Guarantee.I_INITIAL_HISTORY,
-                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(2)))));
+        ensemble.assertRejects(Guarantee.I_INITIAL_HISTORY, ONE, toLeader(new PeerMessage.Ack(Zxid.startOf(2))));
     }
 
     @Test
@@ -174,9 +168,7 @@ class EpochsTest {
         fresh.save(LEADER, 1, 1);
         fresh.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         fresh.sendDiffAndNewLeader(ONE, 1);
-        assertViolates(
-                Guarantee.I_INITIAL_HISTORY,
-                () -> fresh.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(1)))));
+        fresh.assertRejects(Guarantee.I_INITIAL_HISTORY, ONE, toLeader(new PeerMessage.Ack(Zxid.startOf(1))));
     }
 
     @Test
@@ -227,11 +219,11 @@ class EpochsTest {
         ensemble.establish(LEADER);
         ensemble.activate(TWO, 3);
         LoggedTxn txn = ensemble.txn(3, 1, "/later");
-        ensemble.emit(LEADER, new Effect.Append(txn), new Effect.SendToPeer(down(TWO), new PeerMessage.Proposal(txn)));
+        ensemble.emit(LEADER, new Effect.Append(txn), to(TWO, new PeerMessage.Proposal(txn)));
         ensemble.flush(LEADER, txn);
         ensemble.logAndAck(TWO, txn);
         ensemble.apply(LEADER, txn);
-        ensemble.emit(LEADER, new Effect.SendToPeer(down(TWO), new PeerMessage.Commit(txn.zxid())));
+        ensemble.emit(LEADER, to(TWO, new PeerMessage.Commit(txn.zxid())));
     }
 
     private void lead(ServerId server) {
@@ -245,12 +237,9 @@ class EpochsTest {
     void onlyAnEstablishedLeaderProposes() {
         ensemble.startElection();
         ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
-        assertViolates(
-                Guarantee.I_MSG,
-                () -> ensemble.emit(
-                        ONE, new Effect.SendToPeer(down(TWO), new PeerMessage.Proposal(ensemble.txn(1, 1, "/a")))));
-        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(LEADER, new Effect.Append(ensemble.txn(1, 1, "/a"))));
-        assertViolates(Guarantee.I_INTEGRITY, () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+        ensemble.assertRejects(Guarantee.I_MSG, ONE, to(TWO, new PeerMessage.Proposal(ensemble.txn(1, 1, "/a"))));
+        ensemble.assertRejects(Guarantee.I_INTEGRITY, LEADER, new Effect.Append(ensemble.txn(1, 1, "/a")));
+        ensemble.assertRejects(Guarantee.I_INTEGRITY, ONE, new Effect.Append(ensemble.txn(1, 1, "/a")));
     }
 
     @Test

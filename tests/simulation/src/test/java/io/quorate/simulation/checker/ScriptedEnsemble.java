@@ -1,5 +1,7 @@
 package io.quorate.simulation.checker;
 
+import static io.quorate.simulation.report.Violations.assertViolates;
+
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
@@ -15,6 +17,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Recovered;
 import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -98,6 +101,19 @@ final class ScriptedEnsemble {
         step(server, tick(), effects);
     }
 
+    /// Like {@link #emit}, for effects that the checker must reject.
+    void assertRejects(Guarantee invariant, ServerId server, Effect effect) {
+        assertViolates(invariant, () -> emit(server, effect));
+    }
+
+    static Effect toLeader(PeerMessage message) {
+        return new Effect.SendToPeer(UP, message);
+    }
+
+    static Effect to(ServerId follower, PeerMessage message) {
+        return new Effect.SendToPeer(down(follower), message);
+    }
+
     void sleep(int ticks) {
         nowNanos += TimeUnit.MILLISECONDS.toNanos((long) ticks * TICK_MILLIS);
     }
@@ -109,7 +125,7 @@ final class ScriptedEnsemble {
     }
 
     void crash(ServerId server) {
-        checker.stopped(server, "killed");
+        checker.server(server).stopped("killed");
     }
 
     /// All servers drop their links and start an election.
@@ -123,13 +139,13 @@ final class ScriptedEnsemble {
 
     /// Sends a message from a follower to the leader.
     void sendToLeader(ServerId follower, PeerMessage.FromLearner message) {
-        emit(follower, new Effect.SendToPeer(UP, message));
+        emit(follower, toLeader(message));
         step(LEADER, new Event.FromLearner(down(follower), message));
     }
 
     /// Sends a message from the leader to a follower.
     void sendToFollower(ServerId follower, PeerMessage.FromLeader message, Effect... effects) {
-        emit(LEADER, new Effect.SendToPeer(down(follower), message));
+        emit(LEADER, to(follower, message));
         step(follower, new Event.FromLeader(UP, message), effects);
     }
 
@@ -157,7 +173,7 @@ final class ScriptedEnsemble {
     void connect(ServerId follower) {
         emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         reconnect(follower);
-        long accepted = checker.server(follower).disk().acceptedEpoch();
+        long accepted = checker.server(follower).disk.acceptedEpoch();
         sendToLeader(follower, new PeerMessage.LearnerInfo(false, accepted, follower, PROTOCOL, 0));
     }
 
@@ -250,8 +266,8 @@ final class ScriptedEnsemble {
         emit(
                 LEADER,
                 new Effect.Append(txn),
-                new Effect.SendToPeer(down(ONE), new PeerMessage.Proposal(txn)),
-                new Effect.SendToPeer(down(TWO), new PeerMessage.Proposal(txn)));
+                to(ONE, new PeerMessage.Proposal(txn)),
+                to(TWO, new PeerMessage.Proposal(txn)));
         return txn;
     }
 
@@ -273,10 +289,7 @@ final class ScriptedEnsemble {
     /// The leader applies the txn and sends COMMIT.
     void commit(LoggedTxn txn) {
         apply(LEADER, txn);
-        emit(
-                LEADER,
-                new Effect.SendToPeer(down(ONE), new PeerMessage.Commit(txn.zxid())),
-                new Effect.SendToPeer(down(TWO), new PeerMessage.Commit(txn.zxid())));
+        emit(LEADER, to(ONE, new PeerMessage.Commit(txn.zxid())), to(TWO, new PeerMessage.Commit(txn.zxid())));
     }
 
     /// The follower receives COMMIT and applies the txn.

@@ -6,10 +6,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.EpochLimits;
-import io.quorate.replica.FailoverSettings;
 import io.quorate.simulation.world.EnsembleSettings;
-import io.quorate.simulation.world.ZooKeeperPeers;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -24,7 +21,7 @@ final class HandOverScenarioTest {
     private static final int SLOW = 100;
 
     private static Scenario ensemble(Consumer<EnsembleSettings.Builder> changes) {
-        Scenario scenario = Scenario.of(3, changes.andThen(settings -> settings.failover = FailoverSettings.DEFAULT));
+        Scenario scenario = Scenario.withFailover(3, changes);
         scenario.world().endRareDelays();
         scenario.start(2, 3).start(1).pass(1);
         assertThat(scenario.leader()).isEqualTo(3);
@@ -41,10 +38,7 @@ final class HandOverScenarioTest {
     }
 
     private static Scenario withZooKeeperAsServer1() {
-        return ensemble(settings -> {
-            settings.others = new ZooKeeperPeers(0b001, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
-            settings.extensions = false;
-        });
+        return ensemble(Scenario.zooKeepers(0b001));
     }
 
     /// An election would choose server 2 or 3.

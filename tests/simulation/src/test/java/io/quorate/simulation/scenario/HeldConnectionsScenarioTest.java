@@ -3,12 +3,9 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.replica.Effect;
-import io.quorate.replica.FailoverSettings;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
-import io.quorate.simulation.world.ZooKeeperPeers;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +14,7 @@ class HeldConnectionsScenarioTest {
     private static final int NEVER_SECONDS = 1000;
 
     private static Scenario start(Consumer<EnsembleSettings.Builder> changes) {
-        return Scenario.of(3, settings -> {
-                    settings.failover = FailoverSettings.DEFAULT;
-                    changes.accept(settings);
-                })
-                .startAll();
+        return Scenario.withFailover(3, changes).startAll();
     }
 
     @Test
@@ -68,11 +61,7 @@ class HeldConnectionsScenarioTest {
 
     @Test
     void aDelayedWriteDoesNotFollowANewerWriteAfterAMoveUnderZooKeeper() {
-        Scenario scenario = Scenario.of(3, settings -> {
-            settings.failover = FailoverSettings.DEFAULT;
-            settings.extensions = false;
-            settings.others = new ZooKeeperPeers(0b100, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
-        });
+        Scenario scenario = Scenario.withFailover(3, Scenario.zooKeepers(0b100));
         scenario.start(3, 1).start(2);
         assertThat(scenario.leader()).isEqualTo(3);
         ScriptedClient client = scenario.client(1);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.world.Interceptor;
 import java.util.Locale;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -89,7 +88,7 @@ final class InterruptionScenarioTest {
         int other = scenario.others(learner, leader)[0];
         int victim = who == Victim.LEARNER ? learner : leader;
         Crash crash = new Crash(number);
-        scenario.rule(victim, crash, Interceptor.Decision.KILL_BEFORE);
+        scenario.killBefore(victim, crash);
         scenario.launch(learner);
         scenario.until("the synchronization is over", () -> crash.over);
         boolean crashed = !scenario.isUp(victim);
@@ -201,14 +200,13 @@ final class InterruptionScenarioTest {
 
         // Drop all messages after the first few.
         int[] left = {proposals};
-        scenario.rule(
+        scenario.drop(
                 learner,
                 what -> what instanceof Event.FromLeader(var _, var message)
                         && (message instanceof PeerMessage.Proposal
                                 || message instanceof PeerMessage.Commit
                                 || message instanceof PeerMessage.NewLeader)
-                        && left[0]-- <= 0,
-                Interceptor.Decision.DROP);
+                        && left[0]-- <= 0);
         scenario.launch(learner);
         scenario.until("the DIFF is interrupted", () -> left[0] < 0);
         scenario.faults().breakLinks(learner, leader, 0);
@@ -326,8 +324,7 @@ final class InterruptionScenarioTest {
         Match.Latch between = scenario.watch(
                 learner,
                 Match.receives(PeerMessage.Commit.class).and(_ -> acknowledged.hasMatched() && !inStep.hasMatched()));
-        scenario.launch(learner);
-        scenario.awaitServing(learner);
+        scenario.start(learner);
         assertThat(between.hasMatched()).as("the commit came between").isTrue();
         scenario.passMillis(500);
         assertThat(pending.isAnswered()).isTrue();

@@ -22,8 +22,7 @@ final class MixedEnsembleScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {0b001, 0b100, 0b011, 0b110})
     void quorateAndZooKeeperFormOneEnsemble(long others) {
-        Scenario scenario = Scenario.mixed(3, others);
-        scenario.startAll();
+        Scenario scenario = Scenario.mixed(3, others).startAll();
         int own = Long.numberOfTrailingZeros(~others) + 1;
         ScriptedClient client = scenario.client(own);
         client.create("/first");
@@ -44,8 +43,8 @@ final class MixedEnsembleScenarioTest {
     /// next txn and fetches a snapshot.
     @Test
     void aFollowerDetectsUncommittedTxnsWithTheNextTxn() {
-        Scenario scenario = Scenario.mixed(5, FIFTH, ZooKeeperBug.KEEPS_LOG_AFTER_SNAP);
-        scenario.startAll();
+        Scenario scenario =
+                Scenario.mixed(5, FIFTH, ZooKeeperBug.KEEPS_LOG_AFTER_SNAP).startAll();
         assertThat(scenario.leader()).isEqualTo(5);
         ScriptedClient client = scenario.client(2);
         client.create("/common");
@@ -77,8 +76,7 @@ final class MixedEnsembleScenarioTest {
     /// writes continue under whichever server leads next.
     @Test
     void aSecondTxnUnderOneZxidIsNotLogged() {
-        Scenario scenario = Scenario.mixed(3, THIRD, ZooKeeperBug.REPEATS_ZXIDS);
-        scenario.startAll();
+        Scenario scenario = Scenario.mixed(3, THIRD, ZooKeeperBug.REPEATS_ZXIDS).startAll();
         assertThat(scenario.leader()).isEqualTo(3);
         for (int i = 0; i < 25; i++) {
             scenario.until(
@@ -141,8 +139,7 @@ final class MixedEnsembleScenarioTest {
     @ParameterizedTest
     @EnumSource
     void twoOfThreeServeAndAgreeWhateverTheThirdDoes(ZooKeeperBug bug) {
-        Scenario scenario = Scenario.mixed(3, THIRD, bug);
-        scenario.startAll();
+        Scenario scenario = Scenario.mixed(3, THIRD, bug).startAll();
         for (int i = 0; i < 6; i++) {
             ScriptedClient client = scenario.client(1 + i % 2);
             client.createAsync("/a" + i);

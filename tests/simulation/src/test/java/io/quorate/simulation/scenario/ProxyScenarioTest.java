@@ -3,7 +3,6 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.replica.Event;
-import io.quorate.replica.FailoverSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,10 +12,7 @@ final class ProxyScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {20, 400, 900, 3000})
     void twoOfThreeServersElectALeaderThatListensLate(int lateMillis) {
-        Scenario scenario = Scenario.of(3, settings -> {
-            settings.failover = FailoverSettings.DEFAULT;
-            settings.proxies = true;
-        });
+        Scenario scenario = Scenario.withFailover(3, settings -> settings.proxies = true);
         scenario.world().endRareDelays();
         Match.Latch vote = scenario.onFirst(
                 2,

@@ -8,6 +8,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Event;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
 import io.quorate.simulation.CheckedWorld;
@@ -29,7 +30,6 @@ import io.quorate.simulation.zookeeper.ModelDisk;
 import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -59,7 +59,7 @@ final class Scenario {
     private final Trace trace;
     private final ClientEnvironment environment;
     private final Rules rules = new Rules();
-    private final List<ScriptedClient> clients = new ArrayList<>();
+    private int clients;
 
     private Scenario(EnsembleSettings setting, long seed) {
         checked = new CheckedWorld(setting, new RandomStreams(seed));
@@ -127,10 +127,20 @@ final class Scenario {
     ///
     /// @param others a bit mask of the models; bit 0 is server 1
     static Scenario mixed(int servers, long others, ZooKeeperBug... bugs) {
-        return of(servers, settings -> {
+        return of(servers, zooKeepers(others, bugs));
+    }
+
+    /// The settings of {@link #mixed}.
+    static Consumer<EnsembleSettings.Builder> zooKeepers(long others, ZooKeeperBug... bugs) {
+        return settings -> {
             settings.others = new ZooKeeperPeers(others, Set.of(bugs), ZooKeeperPeers.MIN_DEPTH_LIMIT);
             settings.extensions = false;
-        });
+        };
+    }
+
+    /// An ensemble that holds clients and detects silence, as a real one does by default.
+    static Scenario withFailover(int servers, Consumer<EnsembleSettings.Builder> changes) {
+        return of(servers, changes.andThen(settings -> settings.failover = FailoverSettings.DEFAULT));
     }
 
     /// A reconfigurable mixed ensemble without checkers. Only the models check their own limits.
@@ -173,7 +183,7 @@ final class Scenario {
                 if (world().scheduler().nowNanos() > end) {
                     throw new AssertionError("timed out waiting until " + what);
                 }
-                world().step();
+                world().scheduler().step();
             }
         });
     }
@@ -414,11 +424,6 @@ final class Scenario {
         return latch;
     }
 
-    /// Tests every effect and event of a server against `moment`, and applies `verdict` to those that match.
-    void rule(int server, Predicate<Object> moment, Interceptor.Decision verdict) {
-        rules.add(server, moment, verdict);
-    }
-
     /// Removes all rules.
     void clearRules() {
         rules.clear();
@@ -432,17 +437,14 @@ final class Scenario {
     }
 
     ScriptedClient client(int server, int timeoutMillis) {
-        ScriptedClient client = new ScriptedClient(this, clients.size() + 1, timeoutMillis);
-        clients.add(client);
-        return client.connectTo(server);
+        return new ScriptedClient(this, ++clients, timeoutMillis).connectTo(server);
     }
 
     /// A client that allows read-only mode, with a new session on a server.
     ScriptedClient readOnlyClient(int server) {
-        ScriptedClient readOnlyClient =
-                new ScriptedClient(this, clients.size() + 1, SESSION_TIMEOUT_MILLIS).allowReadOnly();
-        clients.add(readOnlyClient);
-        return readOnlyClient.connectTo(server);
+        return new ScriptedClient(this, ++clients, SESSION_TIMEOUT_MILLIS)
+                .allowReadOnly()
+                .connectTo(server);
     }
 
     // ---- common setups
@@ -496,22 +498,24 @@ final class Scenario {
         } else {
             runWithTrace(() -> checked.endFaultsAndRecover(new Clients(0, environment, world.randomStreams())));
         }
-        until("the disks have caught up", () -> Arrays.stream(members()).allMatch(this::isDiskUpToDate));
+        until("the disks have caught up", () -> Arrays.stream(correctMembers()).allMatch(this::isDiskUpToDate));
         Tree first = tree(members()[0]);
-        boolean onlyOurs = world.setting().others().areFaulty();
-        for (int server : members()) {
-            if (onlyOurs && machine(server).isForeign()) {
-                continue;
-            }
+        for (int server : correctMembers()) {
             assertThat(tree(server).zxid()).isEqualTo(first.zxid());
             assertThat(tree(server).digest()).isEqualTo(first.digest());
             assertThat(disk(server).tree().zxid()).isEqualTo(first.zxid());
         }
     }
 
+    private int[] correctMembers() {
+        boolean onlyOurs = world.setting().others().areFaulty();
+        return Arrays.stream(members())
+                .filter(server -> !(onlyOurs && machine(server).isForeign()))
+                .toArray();
+    }
+
     private boolean isDiskUpToDate(int server) {
-        return (machine(server).isForeign() && world.setting().others().areFaulty())
-                || disk(server).tree().zxid().equals(tree(server).zxid());
+        return disk(server).tree().zxid().equals(tree(server).zxid());
     }
 
     void assertConvergesWith(String... paths) {
@@ -521,10 +525,7 @@ final class Scenario {
 
     /// Asserts that every member has these znodes.
     void assertAllHave(String... paths) {
-        for (int server : members()) {
-            if (machine(server).isForeign() && world.setting().others().areFaulty()) {
-                continue;
-            }
+        for (int server : correctMembers()) {
             for (String path : paths) {
                 assertThat(tree(server).find(path))
                         .as("%s on server %d", path, server)

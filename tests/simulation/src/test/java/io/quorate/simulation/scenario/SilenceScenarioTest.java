@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.client.Request;
 import io.quorate.replica.FailoverSettings;
-import io.quorate.simulation.world.ZooKeeperPeers;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,10 +17,7 @@ final class SilenceScenarioTest {
     private static final int TIMEOUT_MILLIS = FailoverSettings.DEFAULT.leaderTimeoutMillis();
 
     private static Scenario ensemble(int servers, int syncLimitTicks) {
-        Scenario scenario = Scenario.of(servers, settings -> {
-                    settings.failover = FailoverSettings.DEFAULT;
-                    settings.syncLimitTicks = syncLimitTicks;
-                })
+        Scenario scenario = Scenario.withFailover(servers, settings -> settings.syncLimitTicks = syncLimitTicks)
                 .startAll();
         scenario.world().endRareDelays();
         scenario.pass(1);
@@ -113,10 +108,7 @@ final class SilenceScenarioTest {
     /// A packet takes 0.5 to 1.5 times its path's latency, and one in 500 up to 400 ms more.
     @Test
     void tenMinutesAt80MillisecondsWithJitterAndLoadCauseNoElection() {
-        Scenario scenario = Scenario.of(3, settings -> {
-                    settings.failover = FailoverSettings.DEFAULT;
-                    settings.latencyMicros = 80_000;
-                })
+        Scenario scenario = Scenario.withFailover(3, settings -> settings.latencyMicros = 80_000)
                 .startAll();
         ScriptedClient client = scenario.client(scenario.followers()[0]);
         client.create("/load");
@@ -137,11 +129,7 @@ final class SilenceScenarioTest {
     /// Quorate's follower alone is no quorum, and ZooKeeper's ignores its question.
     @Test
     void syncLimitAppliesIfTheQuorumNeedsAZooKeeper() {
-        Scenario scenario = Scenario.of(3, settings -> {
-            settings.failover = FailoverSettings.DEFAULT;
-            settings.others = new ZooKeeperPeers(0b001, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
-            settings.extensions = false;
-        });
+        Scenario scenario = Scenario.withFailover(3, Scenario.zooKeepers(0b001));
         scenario.start(2, 3).start(1);
         assertThat(scenario.leader()).isEqualTo(3);
         BooleanSupplier hasVoted = scenario.watchAll(Match.votes());

@@ -163,8 +163,7 @@ final class SnapshotScenarioTest {
         int other = scenario.awaitLeader(scenario.others(leader));
         scenario.crash(leader);
         scenario.heal();
-        scenario.launch(leader);
-        scenario.awaitServing(leader);
+        scenario.start(leader);
         assertThat(scenario.isLeading(other)).isTrue();
         restart(scenario);
         scenario.assertNoneHas("/orphan1");

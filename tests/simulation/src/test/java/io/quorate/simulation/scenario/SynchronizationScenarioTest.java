@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.StoredStat;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
-import io.quorate.simulation.world.Interceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,13 +100,10 @@ final class SynchronizationScenarioTest {
         client.createAsync("/y2");
         scenario.passMillis(100);
         int[] commits = {0};
-        scenario.rule(
-                cut,
-                what -> {
-                    commits[0] += Match.receives(PeerMessage.Commit.class).test(what) ? 1 : 0;
-                    return Match.receives(PeerMessage.NewLeader.class).test(what);
-                },
-                Interceptor.Decision.DROP);
+        scenario.drop(cut, what -> {
+            commits[0] += Match.receives(PeerMessage.Commit.class).test(what) ? 1 : 0;
+            return Match.receives(PeerMessage.NewLeader.class).test(what);
+        });
         scenario.launch(cut);
         scenario.until("the server receives the commits after the TRUNC", () -> commits[0] >= 2);
         assertThat(scenario.syncModeOf(cut)).isEqualTo("trunc");

@@ -30,11 +30,8 @@ final class ClientWatches {
         if (request instanceof Request.Watchable(OpCode op, String path, boolean watch) && watch && path != null) {
             switch (op) {
                 case EXISTS -> {
-                    if (ok) {
-                        data.add(path);
-                    } else if (error == ErrorCode.NO_NODE) {
-                        exist.add(path);
-                    }
+                    addIf(ok, data, path);
+                    addIf(error == ErrorCode.NO_NODE, exist, path);
                 }
                 case GET_DATA -> addIf(ok, data, path);
                 default -> addIf(ok, child, path);
@@ -70,18 +67,12 @@ final class ClientWatches {
     }
 
     void onEvent(EventType type, String path) {
-        switch (type) {
-            case CREATED, DATA_CHANGED -> {
-                data.remove(path);
-                exist.remove(path);
-            }
-            case CHILDREN_CHANGED -> child.remove(path);
-            case DELETED -> {
-                data.remove(path);
-                exist.remove(path);
-                child.remove(path);
-            }
-        }
+        List<Set<String>> fired = switch (type) {
+            case CREATED, DATA_CHANGED -> List.of(data, exist);
+            case CHILDREN_CHANGED -> List.of(child);
+            case DELETED -> List.of(data, exist, child);
+        };
+        fired.forEach(paths -> paths.remove(path));
     }
 
     /// A random watched path; null if there are no watches.

@@ -6,6 +6,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.simulation.reference.Change;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// The txns that are known to be committed, in zxid order.
@@ -22,21 +23,13 @@ final class CommittedTxns {
 
         /// Whether the txn succeeded. A multi fails if any of its operations fails.
         boolean succeeded() {
-            return switch (txn) {
-                case Txn.Failed _ -> false;
-                case Txn.Multi(List<Txn> members) -> members.stream().noneMatch(Txn.Failed.class::isInstance);
-                case Txn.Create _,
-                        Txn.Delete _,
-                        Txn.SetData _,
-                        Txn.SetAcl _,
-                        Txn.Check _,
-                        Txn.CreateSession _,
-                        Txn.CloseSession _ -> true;
-            };
+            List<Txn> members = txn instanceof Txn.Multi multi ? multi.txns() : List.of(txn);
+            return members.stream().noneMatch(Txn.Failed.class::isInstance);
         }
     }
 
     private final List<Commit> commits = new ArrayList<>();
+    private final List<Zxid> zxids = new ArrayList<>();
     private Zxid last;
 
     /// @param first the zxid of the initial state
@@ -49,6 +42,7 @@ final class CommittedTxns {
             throw new IllegalArgumentException(commit.zxid() + " was added after " + last);
         }
         commits.add(commit);
+        zxids.add(commit.zxid());
         last = commit.zxid();
     }
 
@@ -58,8 +52,7 @@ final class CommittedTxns {
 
     /// Whether a txn with this zxid is committed.
     boolean contains(Zxid zxid) {
-        int count = countUpTo(zxid);
-        return count > 0 && commits.get(count - 1).zxid().equals(zxid);
+        return Collections.binarySearch(zxids, zxid) >= 0;
     }
 
     Commit get(int index) {
@@ -72,16 +65,7 @@ final class CommittedTxns {
         if (last.isAtMost(zxid)) {
             return commits.size();
         }
-        int from = 0;
-        int to = commits.size();
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            if (commits.get(middle).zxid().isAtMost(zxid)) {
-                from = middle + 1;
-            } else {
-                to = middle;
-            }
-        }
-        return from;
+        int index = Collections.binarySearch(zxids, zxid);
+        return index >= 0 ? index + 1 : -index - 1;
     }
 }

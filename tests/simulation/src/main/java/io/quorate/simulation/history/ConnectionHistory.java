@@ -48,20 +48,23 @@ final class ConnectionHistory {
         }
     }
 
-    private final ClientEvent.Connecting connect;
+    final ClientEvent.Connecting connect;
     private final boolean linearizableReads;
     private final ArrayDeque<Operation> outstanding = new ArrayDeque<>();
     private final ArrayDeque<Request.Auth> authRequests = new ArrayDeque<>();
-    private final ArrayDeque<Received> unchecked = new ArrayDeque<>();
+    /// The received messages that are not checked yet, oldest first. The checker removes those that it checks.
+    final ArrayDeque<Received> unchecked = new ArrayDeque<>();
     private @Nullable SessionHistory session;
-    private SessionId sessionId = SessionId.NONE;
+    SessionId sessionId = SessionId.NONE;
     private List<Identity> identities = List.of();
     private Zxid lastSeenZxid;
     private Zxid lastEvent = Zxid.ZERO;
-    private int ordinal;
+    /// The index of this connection among the connections of its session.
+    int ordinal;
     private int writes;
-    private int writesCommitted;
-    private int writesRejected;
+    int writesCommitted;
+    /// The number of writes up to the last one of which a copy was rejected.
+    int writesRejected;
     private boolean hasFailed;
 
     /// @param linearizableReads whether every read must be as fresh as a read after a sync
@@ -70,10 +73,6 @@ final class ConnectionHistory {
         this.connect = connect;
         this.linearizableReads = linearizableReads;
         lastSeenZxid = seen;
-    }
-
-    ClientEvent.Connecting connect() {
-        return connect;
     }
 
     // ---- session
@@ -97,10 +96,6 @@ final class ConnectionHistory {
         return Arrays.equals(request.password(), request.session().password());
     }
 
-    SessionId sessionId() {
-        return sessionId;
-    }
-
     SessionHistory session() {
         if (session == null) {
             throw new IllegalStateException(this + " is in use before its handshake has been answered");
@@ -108,26 +103,8 @@ final class ConnectionHistory {
         return session;
     }
 
-    /// The index of this connection among the connections of its session.
-    int ordinal() {
-        return ordinal;
-    }
-
-    int writesCommitted() {
-        return writesCommitted;
-    }
-
-    void writeCommitted() {
-        writesCommitted++;
-    }
-
-    /// The number of writes up to the last one of which a copy was rejected.
-    int writesRejected() {
-        return writesRejected;
-    }
-
     void markRejected(Operation write) {
-        writesRejected = Math.max(writesRejected, write.writeNumber() + 1);
+        writesRejected = Math.max(writesRejected, write.writeNumber + 1);
     }
 
     // ---- requests
@@ -161,28 +138,28 @@ final class ConnectionHistory {
         if (operation == null) {
             throw Guarantee.I_REPLY_ONCE.violation("%s received %s without an outstanding request", this, reply);
         }
-        if (operation.xid() != reply.xid()) {
-            boolean asked = outstanding.stream().anyMatch(other -> other.xid() == reply.xid());
+        if (operation.xid != reply.xid()) {
+            boolean asked = outstanding.stream().anyMatch(other -> other.xid == reply.xid());
             throw (asked ? Guarantee.I_FIFO : Guarantee.I_REPLY_ONCE)
                     .violation("%s received %s before the reply to %s", this, reply, operation);
         }
-        if (operation.request() instanceof Request.Unknown) {
+        if (operation.request instanceof Request.Unknown) {
             // The reply to an unknown operation refers to no state.
             hasFailed = true;
             return;
         }
         checkMonotonic(reply);
-        if (mustBeFresh(operation, reply) && operation.minZxid().isAfter(reply.zxid())) {
-            throw (operation.request().op() == OpCode.SYNC ? Guarantee.I_SYNC : Guarantee.I_READ_LIN)
+        if (mustBeFresh(operation, reply) && operation.minZxid.isAfter(reply.zxid())) {
+            throw (operation.request.op() == OpCode.SYNC ? Guarantee.I_SYNC : Guarantee.I_READ_LIN)
                     .violation(
                             "%s was answered at %s, but a client had seen %s before the request was sent",
-                            operation, reply.zxid(), operation.minZxid());
+                            operation, reply.zxid(), operation.minZxid);
         }
         unchecked.add(new Received.Answer(operation, reply));
     }
 
     private boolean mustBeFresh(Operation operation, Reply reply) {
-        Request request = operation.request();
+        Request request = operation.request;
         return request.op() == OpCode.SYNC
                 ? reply.error() == ErrorCode.OK
                 : linearizableReads && request.op().showsState() && !(request instanceof Request.Malformed);
@@ -225,11 +202,6 @@ final class ConnectionHistory {
             lastEvent = zxid;
         }
         unchecked.add(new Received.Event(notification));
-    }
-
-    /// The received messages that are not checked yet, oldest first. The caller removes those that it checks.
-    ArrayDeque<Received> unchecked() {
-        return unchecked;
     }
 
     @Override

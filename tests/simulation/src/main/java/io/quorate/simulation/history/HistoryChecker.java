@@ -10,6 +10,7 @@ import io.quorate.simulation.reference.Requester;
 import io.quorate.simulation.reference.State;
 import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -27,15 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// uncommitted zxid is a violation. In offline mode, pass all client events, then all txns, then call
 /// {@link #ended}.
 public final class HistoryChecker implements Recorder {
-    private record Waiting(Zxid zxid, long order, CheckedConnection checked) implements Comparable<Waiting> {
-        @Override
-        public int compareTo(Waiting other) {
-            int byZxid = zxid.compareTo(other.zxid);
-            return byZxid != 0 ? byZxid : Long.compare(order, other.order);
-        }
-    }
-
-    private record CheckedConnection(ConnectionHistory connectionHistory, ReplyChecker replyChecker) {}
+    private record Waiting(Zxid zxid, long order, ReplyChecker checked) {}
 
     private final Reference reference;
     private final boolean live;
@@ -44,7 +37,7 @@ public final class HistoryChecker implements Recorder {
     private final CommittedTxns commits;
 
     // Never iterated, so hash order cannot affect a run.
-    private final Map<Long, CheckedConnection> connections = new HashMap<>();
+    private final Map<Long, ReplyChecker> connections = new HashMap<>();
     private final Map<Long, ReadOnlyChecker> readOnly = new HashMap<>();
     private final Map<SessionId, SessionHistory> sessions = new HashMap<>();
 
@@ -52,7 +45,8 @@ public final class HistoryChecker implements Recorder {
     private final Set<SessionId> granted = new LinkedHashSet<>();
     private final Set<SessionId> created = new HashSet<>();
 
-    private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
+    private final PriorityQueue<Waiting> waiting =
+            new PriorityQueue<>(Comparator.comparing(Waiting::zxid).thenComparingLong(Waiting::order));
     private boolean lateCopies;
     private long waited;
     private Zxid newestSeenZxid = Zxid.ZERO;
@@ -131,18 +125,17 @@ public final class HistoryChecker implements Recorder {
             case ClientEvent.Connecting connecting -> {
                 ConnectionHistory connectionHistory =
                         new ConnectionHistory(connecting, linearizableReads, seen(connecting));
-                CheckedConnection checked = new CheckedConnection(
-                        connectionHistory, new ReplyChecker(connectionHistory, commits, reference));
+                ReplyChecker checked = new ReplyChecker(connectionHistory, commits, reference);
                 if (connections.put(connecting.connection(), checked) != null) {
                     throw new IllegalArgumentException("a second connection has the number of " + connectionHistory);
                 }
                 SessionHistory resumed = sessions.get(connectionHistory.asked());
                 if (resumed != null && connectionHistory.knowsPassword()) {
-                    resumed.markResumeRequested();
+                    resumed.resumeRequested = true;
                 }
             }
             case ClientEvent.Connected(long connection, long _, ConnectResponse response) -> {
-                ConnectionHistory connectionHistory = at(connection).connectionHistory();
+                ConnectionHistory connectionHistory = at(connection).connectionHistory;
                 if (response.readOnly()) {
                     onReadOnlyHandshake(connectionHistory, response);
                 } else {
@@ -150,25 +143,25 @@ public final class HistoryChecker implements Recorder {
                 }
             }
             case ClientEvent.RequestSent invoked ->
-                at(invoked.connection()).connectionHistory().asked(invoked, newestSeenZxid);
+                at(invoked.connection()).connectionHistory.asked(invoked, newestSeenZxid);
             case ClientEvent.ReplyReceived(long connection, long _, var reply) -> {
                 replies++;
-                CheckedConnection checked = at(connection);
-                checked.connectionHistory().onReceived(reply);
+                ReplyChecker checked = at(connection);
+                checked.connectionHistory.onReceived(reply);
                 check(checked, reply.zxid(), reply);
             }
             case ClientEvent.EventReceived(long connection, long _, var notification) -> {
                 notifications++;
-                CheckedConnection checked = at(connection);
-                checked.connectionHistory().onReceived(notification);
+                ReplyChecker checked = at(connection);
+                checked.connectionHistory.onReceived(notification);
                 check(checked, notification.zxid(), notification);
             }
             case ClientEvent.Lost(long connection, long _) -> connections.remove(connection);
         }
     }
 
-    private CheckedConnection at(long connection) {
-        CheckedConnection checked = connections.get(connection);
+    private ReplyChecker at(long connection) {
+        ReplyChecker checked = connections.get(connection);
         if (checked == null) {
             throw new IllegalArgumentException("there is no connection " + connection);
         }
@@ -184,9 +177,9 @@ public final class HistoryChecker implements Recorder {
     /// A read-only server cannot know whether a global session has expired.
     private void onReadOnlyHandshake(ConnectionHistory connectionHistory, ConnectResponse response) {
         if (response.timeoutMillis() > 0) {
-            long connection = connectionHistory.connect().connection();
+            long connection = connectionHistory.connect.connection();
             connections.remove(connection);
-            readOnly.put(connection, new ReadOnlyChecker(connectionHistory.connect(), response.session(), states));
+            readOnly.put(connection, new ReadOnlyChecker(connectionHistory.connect, response.session(), states));
         } else if (connectionHistory.knowsPassword() && !reference.hasLocalSessions()) {
             throw Guarantee.I_READ_ONLY.violation(
                     "%s was told by a read-only server that %s has expired",
@@ -212,7 +205,7 @@ public final class HistoryChecker implements Recorder {
         if (known == null) {
             known = new SessionHistory(session, lateCopies);
             if (created.contains(session)) {
-                known.createdBy(Zxid.ZERO);
+                known.createdBy = Zxid.ZERO;
             }
             sessions.put(session, known);
             if (asked.equals(SessionId.NONE)) {
@@ -234,26 +227,23 @@ public final class HistoryChecker implements Recorder {
         }
     }
 
-    private void check(CheckedConnection checked, Zxid zxid, Object received) {
-        if (zxid.isAfter(newestSeenZxid)) {
-            newestSeenZxid = zxid;
-        }
+    private void check(ReplyChecker checked, Zxid zxid, Object received) {
+        newestSeenZxid = Zxid.max(newestSeenZxid, zxid);
         if (live && zxid.isAfter(commits.last())) {
             throw Guarantee.I_ACKED.violation(
                     "%s received %s, but the last committed zxid is %s",
-                    checked.connectionHistory(), received, commits.last());
+                    checked.connectionHistory, received, commits.last());
         }
-        if (checked.connectionHistory().unchecked().size() <= 1) {
+        if (checked.connectionHistory.unchecked.size() <= 1) {
             check(checked);
         }
     }
 
     /// Checks the queued messages whose txns are known.
-    private void check(CheckedConnection checked) {
-        ArrayDeque<ConnectionHistory.Received> unjudged =
-                checked.connectionHistory().unchecked();
+    private void check(ReplyChecker checked) {
+        ArrayDeque<ConnectionHistory.Received> unjudged = checked.connectionHistory.unchecked;
         while (!unjudged.isEmpty() && unjudged.getFirst().zxid().isAtMost(commits.last())) {
-            checked.replyChecker().check(unjudged.removeFirst());
+            checked.check(unjudged.removeFirst());
         }
         if (!unjudged.isEmpty()) {
             waiting.add(new Waiting(unjudged.getFirst().zxid(), ++waited, checked));
@@ -281,8 +271,8 @@ public final class HistoryChecker implements Recorder {
 
     /// The txn must be correct even if the client never receives the reply.
     private void check(Operation write, CommittedTxns.Commit commit) {
-        Requester requester = new Requester(write.connectionHistory().sessionId(), write.identities());
-        String problem = reference.problemWith(write.request(), requester, commit.header(), commit.txn(), null);
+        Requester requester = new Requester(write.connectionHistory.sessionId, write.identities);
+        String problem = reference.problemWith(write.request, requester, commit.header(), commit.txn(), null);
         if (problem != null) {
             throw Guarantee.I_WRITES_LIN.violation("%s became txn %s: %s", write, commit.zxid(), problem);
         }
@@ -295,8 +285,8 @@ public final class HistoryChecker implements Recorder {
         if (first != null) {
             throw Guarantee.I_ACKED.violation(
                     "%s received %s, but the last committed zxid is %s",
-                    first.checked().connectionHistory(),
-                    first.checked().connectionHistory().unchecked().peek(),
+                    first.checked().connectionHistory,
+                    first.checked().connectionHistory.unchecked.peek(),
                     commits.last());
         }
     }

@@ -52,15 +52,10 @@ final class Identities {
 
     /// Whether the ACL grants READ to any of these identities.
     static boolean mayRead(List<Acl> acl, List<Identity> identities) {
-        if (acl.isEmpty()) {
-            return true;
-        }
-        for (Acl entry : acl) {
-            if ((entry.permissions() & Acl.READ) != 0
-                    && (entry.identity().equals(Identity.ANYONE) || identities.contains(entry.identity()))) {
-                return true;
-            }
-        }
-        return false;
+        return acl.isEmpty()
+                || acl.stream()
+                        .filter(entry -> (entry.permissions() & Acl.READ) != 0)
+                        .map(Acl::identity)
+                        .anyMatch(reader -> reader.equals(Identity.ANYONE) || identities.contains(reader));
     }
 }

@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /// One client request, and its txn if that is known.
 final class Operation {
-    private final ConnectionHistory connectionHistory;
-    private final int xid;
-    private final Request request;
-    private final Zxid minZxid;
-    private final int writeNumber;
-    private final List<Identity> identities;
-    private CommittedTxns.@Nullable Commit commit;
+    final ConnectionHistory connectionHistory;
+    final int xid;
+    final Request request;
+    final Zxid minZxid;
+    final int writeNumber;
+    final List<Identity> identities;
+    /// The request's txn; null until it is known.
+    CommittedTxns.@Nullable Commit commit;
 
     /// @param minZxid the newest zxid that any client had seen when the request was sent
     /// @param writeNumber the index among the writes of its connection, from 0; -1 if the request creates no
@@ -41,41 +42,8 @@ final class Operation {
         return request.op().kind() == OpCode.Kind.WRITE && !mayBeRefusedAtOnce;
     }
 
-    ConnectionHistory connectionHistory() {
-        return connectionHistory;
-    }
-
-    int xid() {
-        return xid;
-    }
-
-    Request request() {
-        return request;
-    }
-
-    Zxid minZxid() {
-        return minZxid;
-    }
-
     boolean isWrite() {
         return writeNumber >= 0;
-    }
-
-    int writeNumber() {
-        return writeNumber;
-    }
-
-    List<Identity> identities() {
-        return identities;
-    }
-
-    /// The request's txn; null until it is known.
-    CommittedTxns.@Nullable Commit commit() {
-        return commit;
-    }
-
-    void committed(CommittedTxns.Commit by) {
-        commit = by;
     }
 
     @Override

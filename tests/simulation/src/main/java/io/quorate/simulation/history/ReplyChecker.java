@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// arrival. Each reply carries a zxid, so the checker can track the connection's watches and identities as the
 /// server had them.
 final class ReplyChecker {
-    private final ConnectionHistory connectionHistory;
+    final ConnectionHistory connectionHistory;
     private final Reference reference;
     private final WatchChecker watchChecker;
     private final WatchRequests watchRequests;
@@ -75,7 +75,7 @@ final class ReplyChecker {
     /// Events for changes missed while disconnected arrive right before the reply to setWatches.
     private void checkCatchUpEvents(Operation operation, Reply reply) {
         List<List<Notification>> expected =
-                operation.request() instanceof Request.SetWatches setWatches && reply.error() == ErrorCode.OK
+                operation.request instanceof Request.SetWatches setWatches && reply.error() == ErrorCode.OK
                         ? watchRequests.catchUps(setWatches, reply.zxid(), this::mayRead)
                         : List.of(List.of());
         if (!expected.contains(catchUps)) {
@@ -87,9 +87,9 @@ final class ReplyChecker {
     }
 
     private void checkSessionAlive(Operation operation, Reply reply) {
-        Zxid closedBy = connectionHistory.session().closedBy();
+        Zxid closedBy = connectionHistory.session().closedBy;
         boolean itself =
-                operation.request().op() == OpCode.CLOSE_SESSION && reply.zxid().equals(closedBy);
+                operation.request.op() == OpCode.CLOSE_SESSION && reply.zxid().equals(closedBy);
         if (closedBy.isAtMost(reply.zxid()) && !itself) {
             throw Guarantee.I_SESSION_LIFE.violation(
                     "%s was answered at %s, but the session was closed by %s", operation, reply.zxid(), closedBy);
@@ -100,18 +100,18 @@ final class ReplyChecker {
         if (operation.isWrite()) {
             checkWrite(operation, reply);
         } else {
-            String problem = watchRequests.handles(operation.request())
-                    ? watchRequests.problemWith(operation.request(), reply)
-                    : problemWithRead(operation.request(), reply);
+            String problem = watchRequests.handles(operation.request)
+                    ? watchRequests.problemWith(operation.request, reply)
+                    : problemWithRead(operation.request, reply);
             if (problem != null) {
                 throw Guarantee.I_READ_VALID.violation("%s received %s: %s", operation, reply, problem);
             }
-            watchRequests.updateWatches(operation.request(), reply);
+            watchRequests.updateWatches(operation.request, reply);
         }
     }
 
     private void checkWrite(Operation operation, Reply reply) {
-        CommittedTxns.Commit commit = operation.commit();
+        CommittedTxns.Commit commit = operation.commit;
         if (commit == null && isEndOfLocalSession(operation, reply)) {
             return;
         }
@@ -121,7 +121,7 @@ final class ReplyChecker {
         if (!commit.zxid().equals(reply.zxid())) {
             throw Guarantee.I_ACKED.violation("%s received %s, but its txn is %s", operation, reply, commit.zxid());
         }
-        ExpectedReply expected = reference.replyTo(operation.request(), commit.header(), commit.txn());
+        ExpectedReply expected = reference.replyTo(operation.request, commit.header(), commit.txn());
         if (!expected.matches(reply.error(), reply.body())) {
             throw Guarantee.I_WRITES_LIN.violation(
                     "%s became %s and received %s: expected %s", operation, commit, reply, expected);
@@ -130,9 +130,9 @@ final class ReplyChecker {
 
     /// Closing a local session creates no txn.
     private boolean isEndOfLocalSession(Operation operation, Reply reply) {
-        return operation.request().op() == OpCode.CLOSE_SESSION
+        return operation.request.op() == OpCode.CLOSE_SESSION
                 && reply.error() == ErrorCode.OK
-                && connectionHistory.session().createdBy().isAfter(reply.zxid());
+                && connectionHistory.session().createdBy.isAfter(reply.zxid());
     }
 
     private @Nullable String problemWithRead(Request request, Reply reply) {
@@ -144,7 +144,7 @@ final class ReplyChecker {
         if (request.op() == OpCode.PING || request.op() == OpCode.SYNC) {
             return reply.error() == ErrorCode.OK ? null : "this request cannot fail";
         }
-        Requester requester = new Requester(connectionHistory.sessionId(), identities);
+        Requester requester = new Requester(connectionHistory.sessionId, identities);
         ExpectedReply expected = reference.read(request, requester, reply.zxid());
         Response body = reply.body() instanceof Response.Identities(var shown) ? withoutAddress(shown) : reply.body();
         return expected.matches(reply.error(), body) ? null : "expected " + expected;

@@ -22,19 +22,17 @@ final class SessionHistory {
     private final Map<Integer, Operation> writes = new HashMap<>();
     private int connections;
     private int movedTo;
-    private boolean resumeRequested;
-    private Zxid createdBy = new Zxid(Long.MAX_VALUE);
-    private Zxid closedBy = new Zxid(Long.MAX_VALUE);
+    /// Whether a client with the password has asked to resume the session.
+    boolean resumeRequested;
+    /// The zxid of the createSession txn; the maximum zxid if there is none.
+    Zxid createdBy = new Zxid(Long.MAX_VALUE);
+    /// The zxid of the closeSession txn; the maximum zxid if there is none.
+    Zxid closedBy = new Zxid(Long.MAX_VALUE);
 
     /// @param lateCopies whether a leader may get a write twice, and commit its rejection of one copy
     SessionHistory(SessionId id, boolean lateCopies) {
         this.id = id;
         this.lateCopies = lateCopies;
-    }
-
-    /// Called when a client with the password asks to resume the session.
-    void markResumeRequested() {
-        resumeRequested = true;
     }
 
     /// Called when the session gets a new connection.
@@ -44,22 +42,8 @@ final class SessionHistory {
         return ++connections;
     }
 
-    /// The zxid of the createSession txn; the maximum zxid if there is none.
-    Zxid createdBy() {
-        return createdBy;
-    }
-
-    void createdBy(Zxid zxid) {
-        createdBy = zxid;
-    }
-
-    /// The zxid of the closeSession txn; the maximum zxid if there is none.
-    Zxid closedBy() {
-        return closedBy;
-    }
-
     void onWrite(Operation write) {
-        Operation former = writes.putIfAbsent(write.xid(), write);
+        Operation former = writes.putIfAbsent(write.xid, write);
         if (former != null) {
             throw new IllegalArgumentException(write + " has the xid of " + former);
         }
@@ -73,7 +57,7 @@ final class SessionHistory {
         if (commit.txn() instanceof Txn.CloseSession) {
             closedBy = commit.zxid();
         } else if (commit.txn() instanceof Txn.CreateSession) {
-            createdBy(commit.zxid());
+            createdBy = commit.zxid();
         }
         int cxid = commit.header().cxid();
         if (cxid == 0 || (cxid == MOVE_XID && resumeRequested && commit.failedWith(ErrorCode.SESSION_MOVED))) {
@@ -84,15 +68,15 @@ final class SessionHistory {
             throw Guarantee.I_AMBIGUOUS.violation(
                     "no client requested %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
         }
-        CommittedTxns.Commit former = write.commit();
+        CommittedTxns.Commit former = write.commit;
         if (lateCopies && isRejectedCopy(commit, former != null)) {
-            write.connectionHistory().markRejected(write);
+            write.connectionHistory.markRejected(write);
             return null;
         }
         if (former != null) {
             throw Guarantee.I_AMBIGUOUS.violation("%s was executed twice, as %s and %s", write, former, commit);
         }
-        write.committed(commit);
+        write.commit = commit;
         if (!commit.zxid().isAfter(closedBy)) {
             // After the session is closed, writes have no effect and some may be skipped.
             checkFifo(write, commit);
@@ -109,31 +93,31 @@ final class SessionHistory {
     }
 
     private static void checkFifo(Operation write, CommittedTxns.Commit commit) {
-        int expected = write.connectionHistory().writesCommitted();
+        int expected = write.connectionHistory.writesCommitted;
         // A closeSession is accepted through any link, also after writes that were rejected there.
-        boolean followsRejected = write.request().op() == OpCode.CLOSE_SESSION
-                && write.writeNumber() == write.connectionHistory().writesRejected();
-        if (write.writeNumber() != expected && !(followsRejected && write.writeNumber() > expected)) {
+        boolean followsRejected = write.request.op() == OpCode.CLOSE_SESSION
+                && write.writeNumber == write.connectionHistory.writesRejected;
+        if (write.writeNumber != expected && !(followsRejected && write.writeNumber > expected)) {
             throw Guarantee.I_FIFO.violation(
                     "%s became txn %s as write %s of its connection, but only %s earlier writes are committed",
-                    write, commit.zxid(), write.writeNumber() + 1, expected);
+                    write, commit.zxid(), write.writeNumber + 1, expected);
         }
-        write.connectionHistory().writeCommitted();
+        write.connectionHistory.writesCommitted++;
     }
 
     private static void checkRealTimeOrder(Operation write, CommittedTxns.Commit commit) {
-        if (!commit.zxid().isAfter(write.minZxid())) {
+        if (!commit.zxid().isAfter(write.minZxid)) {
             throw Guarantee.I_WRITES_LIN.violation(
                     "%s became txn %s, but a client had seen %s before the request was sent",
-                    write, commit.zxid(), write.minZxid());
+                    write, commit.zxid(), write.minZxid);
         }
     }
 
     /// Once a write on a newer connection is accepted, writes on older connections must be rejected. Only
     /// closeSession is accepted on any connection.
     private void checkNotMoved(Operation write, CommittedTxns.Commit commit) {
-        int through = write.connectionHistory().ordinal();
-        if (through < movedTo && commit.succeeded() && write.request().op() != OpCode.CLOSE_SESSION) {
+        int through = write.connectionHistory.ordinal;
+        if (through < movedTo && commit.succeeded() && write.request.op() != OpCode.CLOSE_SESSION) {
             throw Guarantee.I_MOVED.violation(
                     "%s succeeded as txn %s although the session has moved to its connection %s",
                     write, commit.zxid(), movedTo);

@@ -110,14 +110,9 @@ final class WatchRequests {
     }
 
     private void restore(Request.SetWatches setWatches, Zxid at) {
-        for (String path : setWatches.data()) {
-            add(path, WatchChecker.DATA, missed(OneShotKind.DATA, path, setWatches, at) == null);
-        }
-        for (String path : setWatches.exist()) {
-            add(path, WatchChecker.DATA, missed(OneShotKind.EXIST, path, setWatches, at) == null);
-        }
-        for (String path : setWatches.child()) {
-            add(path, WatchChecker.CHILD, missed(OneShotKind.CHILD, path, setWatches, at) == null);
+        for (OneShotKind kind : OneShotKind.values()) {
+            int mode = kind == OneShotKind.CHILD ? WatchChecker.CHILD : WatchChecker.DATA;
+            kind.pathsIn(setWatches).forEach(path -> add(path, mode, missed(kind, path, setWatches, at) == null));
         }
         watchChecker.restorePersistent(setWatches);
     }
@@ -127,7 +122,11 @@ final class WatchRequests {
     private enum OneShotKind {
         DATA,
         EXIST,
-        CHILD
+        CHILD;
+
+        List<String> pathsIn(Request.SetWatches request) {
+            return this == DATA ? request.data() : this == EXIST ? request.exist() : request.child();
+        }
     }
 
     /// The two allowed event lists before the reply to setWatches. Both start with the events of one-shot
@@ -153,24 +152,16 @@ final class WatchRequests {
 
     private List<Notification> oneShot(Request.SetWatches setWatches, Zxid at, Predicate<List<Acl>> mayRead) {
         List<Notification> expected = new ArrayList<>();
-        setWatches.data().forEach(path -> catchUp(OneShotKind.DATA, path, setWatches, at, mayRead, expected));
-        setWatches.exist().forEach(path -> catchUp(OneShotKind.EXIST, path, setWatches, at, mayRead, expected));
-        setWatches.child().forEach(path -> catchUp(OneShotKind.CHILD, path, setWatches, at, mayRead, expected));
-        return expected;
-    }
-
-    private void catchUp(
-            OneShotKind kind,
-            String path,
-            Request.SetWatches setWatches,
-            Zxid at,
-            Predicate<List<Acl>> mayRead,
-            List<Notification> expected) {
-        EventType missed = missed(kind, path, setWatches, at);
-        ZnodeVersion znode = reference.at(at).findVisible(path);
-        if (missed != null && (znode == null || mayRead.test(znode.acl()))) {
-            expected.add(new Notification(missed, path, Zxid.UNKNOWN));
+        for (OneShotKind kind : OneShotKind.values()) {
+            for (String path : kind.pathsIn(setWatches)) {
+                EventType missed = missed(kind, path, setWatches, at);
+                ZnodeVersion znode = reference.at(at).findVisible(path);
+                if (missed != null && (znode == null || mayRead.test(znode.acl()))) {
+                    expected.add(new Notification(missed, path, Zxid.UNKNOWN));
+                }
+            }
         }
+        return expected;
     }
 
     /// The event that a one-shot watch missed since the client's last zxid; null if there is none.

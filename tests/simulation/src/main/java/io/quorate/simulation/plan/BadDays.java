@@ -58,43 +58,43 @@ public final class BadDays {
                 default -> loseServer(builder, at);
             };
         }
-        return new Plan(seed, builder.setting(), 0, DAY_MILLIS, builder.actions());
+        return new Plan(seed, builder.setting, 0, DAY_MILLIS, builder.actions());
     }
 
     // Each of these returns the time until the next fault.
 
     /// Many pauses end while the followers replace the leader.
     private static long pauseLeader(PlanBuilder builder, long at) {
-        builder.add(at, ActionType.FREEZE, 0, builder.random().nextInt(600, SHORT_PAUSE_MILLIS));
-        return builder.random().nextInt(4000, 12_000);
+        builder.add(at, ActionType.FREEZE, 0, builder.random.nextInt(600, SHORT_PAUSE_MILLIS));
+        return builder.random.nextInt(4000, 12_000);
     }
 
     private static long hangDisk(PlanBuilder builder, long at) {
         builder.add(at, ActionType.SLOW_DISK, builder.serverOrLeader(), DiskFaults.STALLED);
-        builder.add(at + builder.random().nextInt(1000, SHORT_HANG_MILLIS), ActionType.REPAIR_DISK, 0);
+        builder.add(at + builder.random.nextInt(1000, SHORT_HANG_MILLIS), ActionType.REPAIR_DISK, 0);
         return SHORT_HANG_MILLIS + CALM_START_MILLIS;
     }
 
     /// The server is back before the next one ends, so a quorum always has the expiry times in memory.
     private static long changeLeader(PlanBuilder builder, long at) {
-        builder.add(at, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
+        builder.add(at, builder.random.nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
         builder.add(at + 1000, ActionType.START, 0);
         builder.add(at + 5000, ActionType.HAND_OVER, 0, 0);
         builder.add(at + 6500, ActionType.HAND_OVER, 0, 0);
-        return builder.random().nextInt(7000, 9000);
+        return builder.random.nextInt(7000, 9000);
     }
 
     /// A pause before makes the timeouts grow.
     private static long loseServer(PlanBuilder builder, long at) {
-        builder.add(at, ActionType.FREEZE, builder.anyServer(), builder.random().nextInt(6000));
+        builder.add(at, ActionType.FREEZE, builder.anyServer(), builder.random.nextInt(6000));
         long begin = at + 7000;
-        int server = builder.random().nextBoolean() ? 0 : builder.anyServer();
-        switch (builder.random().nextInt(6)) {
+        int server = builder.random.nextBoolean() ? 0 : builder.anyServer();
+        switch (builder.random.nextInt(6)) {
             case 0 -> builder.add(begin, ActionType.SLOW_DISK, server, DiskFaults.STALLED);
             case 1 -> builder.add(begin, ActionType.CUT, builder.anyServer(), 0);
             case 2 -> {
                 // The winner of an election loses its electors.
-                for (int elector = 1; elector <= builder.setting().servers(); elector++) {
+                for (int elector = 1; elector <= builder.setting.servers(); elector++) {
                     builder.add(begin, ActionType.CUT_OFF_AT, elector, CrashPoint.LEADER_DIALED.number());
                 }
                 builder.add(begin, ActionType.FREEZE, 0, 3000);

@@ -38,14 +38,14 @@ final class ClientLoad {
     private ClientLoad() {}
 
     static void addAroundFaults(PlanBuilder builder, RandomGenerator random) {
-        if (!builder.setting().failover().holdsClients()) {
+        if (!builder.setting.failover().holdsClients()) {
             return;
         }
         // In every other storm, learners lose their link and return to the same leader.
         for (int left = random.nextBoolean() ? random.nextInt(MAX_BROKEN_LINKS) : 0; left > 0; left--) {
             breakLink(builder, random);
         }
-        EnsembleSettings setting = builder.setting();
+        EnsembleSettings setting = builder.setting;
         boolean sessionsLast = setting.maxSessionTimeoutMillis() / 3 > ABSENCE_MILLIS;
         if (sessionsLast && setting.snapCount() <= FEW_TXNS && setting.recentTxns() <= FEW_TXNS) {
             for (int i = 0; i < 2 * setting.machines(); i++) {
@@ -58,7 +58,7 @@ final class ClientLoad {
     }
 
     private static void breakLink(PlanBuilder builder, RandomGenerator random) {
-        int learner = 1 + random.nextInt(builder.setting().machines());
+        int learner = 1 + random.nextInt(builder.setting.machines());
         long atMillis = random.nextLong(builder.millis());
         builder.add(atMillis, ActionType.BREAK_LEADER_LINK, learner);
         if (random.nextBoolean()) {
@@ -68,7 +68,7 @@ final class ClientLoad {
 
     /// The other disks are slow, so writes from the former link are still uncommitted when the learner is back.
     private static void delayCommits(PlanBuilder builder, int learner, long atMillis) {
-        EnsembleSettings setting = builder.setting();
+        EnsembleSettings setting = builder.setting;
         long factor = 2 + TimeUnit.MILLISECONDS.toMicros(setting.tickMillis()) / 4 / setting.flushMicros();
         for (int server = 1; server <= setting.machines(); server++) {
             if (server != learner) {
@@ -83,20 +83,20 @@ final class ClientLoad {
         builder.add(atMillis, ActionType.BREAK_LEADER_LINK, learner);
         builder.add(atMillis, ActionType.FREEZE, learner, ABSENCE_MILLIS);
         if (random.nextBoolean()) {
-            builder.add(atMillis, ActionType.ABANDON, 1 + random.nextInt(builder.clients()), random.nextLong());
+            builder.add(atMillis, ActionType.ABANDON, 1 + random.nextInt(builder.clients), random.nextLong());
         }
         for (int i = 0; i < PIPELINES_DURING_ABSENCE; i++) {
-            int client = 1 + random.nextInt(builder.clients());
+            int client = 1 + random.nextInt(builder.clients);
             builder.add(atMillis + random.nextInt(ABSENCE_MILLIS), ActionType.PIPELINE, client, random.nextLong());
         }
         builder.add(atMillis + ABSENCE_MILLIS - 1, ActionType.PURGE, 0, RETAINED_SNAPSHOTS);
     }
 
     private static void addAround(long faultMillis, PlanBuilder builder, RandomGenerator random) {
-        EnsembleSettings setting = builder.setting();
+        EnsembleSettings setting = builder.setting;
         long writeMillis =
                 TimeUnit.MICROSECONDS.toMillis((long) HOPS * setting.latencyMicros() + setting.flushMicros());
-        for (int client = 1; client <= builder.clients(); client++) {
+        for (int client = 1; client <= builder.clients; client++) {
             int what = random.nextInt(12);
             if (what < 5) {
                 long atMillis = faultMillis - random.nextLong(writeMillis + 2);

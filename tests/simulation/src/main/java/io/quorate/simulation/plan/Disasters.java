@@ -2,10 +2,10 @@ package io.quorate.simulation.plan;
 
 import io.quorate.simulation.world.CrashPoint;
 import io.quorate.simulation.world.Damage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Adds the loss of data to a plan: on one server or on several, with further faults while they rejoin.
 final class Disasters {
@@ -34,7 +34,7 @@ final class Disasters {
 
     /// One server or a minority loses its data.
     static void loseMinority(PlanBuilder builder, long at) {
-        int count = 1 + builder.random().nextInt(Math.max(1, (builder.setting().machines() - 1) / 2));
+        int count = 1 + builder.random.nextInt(Math.max(1, (builder.setting.machines() - 1) / 2));
         for (int server : some(builder, count)) {
             loseData(builder, at, server);
             startWithFaults(builder, at + 2 + builder.faultDuration(), server);
@@ -56,14 +56,14 @@ final class Disasters {
 
     /// Some servers miss txns, and then are a majority together with a server that has lost them.
     static void outvote(PlanBuilder builder, long at) {
-        List<Integer> servers = some(builder, 1 + builder.setting().servers() / 2);
+        List<Integer> servers = some(builder, 1 + builder.setting.servers() / 2);
         servers.stream().skip(1).forEach(stale -> builder.add(at, ActionType.KILL, stale));
         long time = at + START_MILLIS + builder.millis(4);
         for (int i = 0; i < 10; i++) {
-            builder.operate(time - builder.random().nextLong(START_MILLIS / 2));
+            builder.operate(time - builder.random.nextLong(START_MILLIS / 2));
         }
         builder.add(time, ActionType.POWER_ALL);
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             goBack(builder, at, time, servers.getFirst());
         } else {
             loseData(builder, time, servers.getFirst());
@@ -79,8 +79,8 @@ final class Disasters {
         int server = builder.anyServer();
         loseData(builder, at, server);
         builder.add(at + 2, ActionType.START, server);
-        long time = at + builder.random().nextLong(START_MILLIS);
-        switch (builder.random().nextInt(3)) {
+        long time = at + builder.random.nextLong(START_MILLIS);
+        switch (builder.random.nextInt(3)) {
             case 0 -> builder.add(time, ActionType.PARTITION, 0, server);
             case 1 -> builder.add(time, ActionType.FREEZE, 0, builder.faultDuration());
             default -> builder.add(time, ActionType.HAND_OVER, 0, 0);
@@ -91,11 +91,11 @@ final class Disasters {
     /// A server loses its data just after it has promised a new epoch, or acknowledged a txn.
     static void lostPromise(PlanBuilder builder, long at) {
         int server = builder.anyServer();
-        CrashPoint point = builder.random().nextBoolean() ? CrashPoint.ACK_EPOCH : CrashPoint.ACK;
+        CrashPoint point = builder.random.nextBoolean() ? CrashPoint.ACK_EPOCH : CrashPoint.ACK;
         builder.add(at, ActionType.CRASH_AT, server, point.number(), 1);
         builder.add(at, ActionType.PARTITION, 0);
         builder.add(at, ActionType.BREAK, 0, server, server);
-        long time = at + builder.millis(builder.setting().syncLimitTicks() + 2);
+        long time = at + builder.millis(builder.setting.syncLimitTicks() + 2);
         loseData(builder, time, server);
         builder.add(time + 2, ActionType.START, server);
         builder.add(time + builder.millis(3), ActionType.HEAL);
@@ -104,11 +104,9 @@ final class Disasters {
     /// The files of any number of servers are damaged at once.
     static void damageMany(PlanBuilder builder, long at) {
         builder.add(at, ActionType.POWER_ALL);
-        for (int server :
-                some(builder, 1 + builder.random().nextInt(builder.setting().machines()))) {
-            for (int i = builder.random().nextInt(3); i >= 0; i--) {
-                builder.add(
-                        at + 1, ActionType.DAMAGE_ANY, server, builder.random().nextInt(Damage.COUNT));
+        for (int server : some(builder, 1 + builder.random.nextInt(builder.setting.machines()))) {
+            for (int i = builder.random.nextInt(3); i >= 0; i--) {
+                builder.add(at + 1, ActionType.DAMAGE_ANY, server, builder.random.nextInt(Damage.COUNT));
             }
         }
         builder.add(at + 2 + builder.millis(2), ActionType.START, 0);
@@ -117,8 +115,8 @@ final class Disasters {
     /// An operator gives up some servers, usually a majority, and recovers from the others. Each lost server is
     /// replaced or comes back, perhaps before the survivor.
     static void recover(PlanBuilder builder, long at) {
-        RandomGenerator random = builder.random();
-        int machines = builder.setting().machines();
+        RandomGenerator random = builder.random;
+        int machines = builder.setting.machines();
         List<Integer> lost = some(builder, machines - 1 - (random.nextBoolean() ? 0 : random.nextInt(machines)));
         lost.forEach(server -> builder.add(at, ActionType.POWER, server));
         long time = at + 1 + builder.faultDuration();
@@ -132,16 +130,16 @@ final class Disasters {
 
     private static void loseData(PlanBuilder builder, long at, int server) {
         builder.add(at, builder.killOrPower(), server);
-        if (builder.random().nextInt(5) == 0) {
+        if (builder.random.nextInt(5) == 0) {
             goBack(builder, at, at, server);
             return;
         }
-        if (builder.random().nextInt(3) == 0) {
+        if (builder.random.nextInt(3) == 0) {
             builder.add(at + 1, ActionType.EMPTY, server);
             return;
         }
-        for (int i = builder.random().nextInt(3); i >= 0; i--) {
-            builder.add(at + 1, ActionType.DAMAGE, server, builder.random().nextInt(Damage.COUNT));
+        for (int i = builder.random.nextInt(3); i >= 0; i--) {
+            builder.add(at + 1, ActionType.DAMAGE, server, builder.random.nextInt(Damage.COUNT));
         }
     }
 
@@ -149,7 +147,7 @@ final class Disasters {
     private static void goBack(PlanBuilder builder, long copiedBy, long at, int server) {
         long copiedAt = Math.max(0, copiedBy - START_MILLIS - builder.millis(8));
         builder.add(copiedAt, ActionType.COPY, server);
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             builder.operate(copiedAt + 1);
         } else {
             builder.add(copiedAt, ActionType.KILL, server);
@@ -160,7 +158,7 @@ final class Disasters {
 
     /// Starts a server, which may then crash or be cut off at any step of rejoining, also repeatedly.
     private static void startWithFaults(PlanBuilder builder, long at, int server) {
-        RandomGenerator random = builder.random();
+        RandomGenerator random = builder.random;
         long time = at;
         for (int i = random.nextInt(4); i > 0; i--) {
             int point = builder.anyOf(REJOIN_POINTS);
@@ -182,13 +180,7 @@ final class Disasters {
 
     /// Distinct random servers, at most all.
     private static List<Integer> some(PlanBuilder builder, int count) {
-        List<Integer> servers = new ArrayList<>();
-        while (servers.size() < Math.min(count, builder.setting().machines())) {
-            int server = builder.anyServer();
-            if (!servers.contains(server)) {
-                servers.add(server);
-            }
-        }
-        return servers;
+        int size = Math.clamp(count, 0, builder.setting.machines());
+        return Stream.generate(builder::anyServer).distinct().limit(size).toList();
     }
 }

@@ -13,14 +13,14 @@ final class DiskFaults {
     /// A third of the slow disks stall completely.
     static void slowDisk(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        int times = 3 + builder.random().nextInt(100);
+        int times = 3 + builder.random.nextInt(100);
         builder.add(at, ActionType.SLOW_DISK, server, times % 3 == 0 ? STALLED : times);
         builder.add(at + builder.faultDuration(), ActionType.REPAIR_DISK, server);
     }
 
     static void failDisk(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        builder.add(at, ActionType.FAIL_DISK, server, 1 + builder.random().nextInt(20));
+        builder.add(at, ActionType.FAIL_DISK, server, 1 + builder.random.nextInt(20));
         long repaired = at + builder.faultDuration();
         builder.add(repaired, ActionType.REPAIR_DISK, server);
         builder.add(repaired + builder.millis(3), ActionType.START, server);
@@ -28,7 +28,7 @@ final class DiskFaults {
 
     static void fillDisk(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        builder.add(at, ActionType.FILL_DISK, server, builder.random().nextInt(8000));
+        builder.add(at, ActionType.FILL_DISK, server, builder.random.nextInt(8000));
         long repaired = at + builder.faultDuration();
         builder.add(repaired, ActionType.REPAIR_DISK, server);
         builder.add(repaired + builder.millis(3), ActionType.START, server);
@@ -51,16 +51,12 @@ final class DiskFaults {
         builder.add(later, actionType, server);
         builder.add(later + 1, ActionType.START, server);
         builder.add(later + BOOT_MILLIS + builder.millis(3), ActionType.PURGE, server, 1);
-        long last = later + 1 + 5L * builder.setting().tickMillis() + builder.faultDuration();
+        long last = later + 1 + 5L * builder.setting.tickMillis() + builder.faultDuration();
         builder.add(last, ActionType.REPLACE_DISK, server);
         builder.add(last + 1, ActionType.START, server);
     }
 
     static void purge(PlanBuilder builder, long at) {
-        builder.add(
-                at,
-                ActionType.PURGE,
-                builder.serverOrLeader(),
-                1 + builder.random().nextInt(4));
+        builder.add(at, ActionType.PURGE, builder.serverOrLeader(), 1 + builder.random.nextInt(4));
     }
 }

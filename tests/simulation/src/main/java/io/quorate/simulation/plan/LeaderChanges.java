@@ -30,8 +30,8 @@ final class LeaderChanges {
     static void handOver(PlanBuilder builder, long at) {
         operateAround(builder, at);
         request(builder, at);
-        if (builder.random().nextInt(3) == 0) {
-            request(builder, at + builder.random().nextInt(1 + builder.setting().latencyMicros() / 250));
+        if (builder.random.nextInt(3) == 0) {
+            request(builder, at + builder.random.nextInt(1 + builder.setting.latencyMicros() / 250));
         }
     }
 
@@ -39,21 +39,21 @@ final class LeaderChanges {
         builder.add(
                 at,
                 ActionType.HAND_OVER,
-                builder.random().nextBoolean() ? 0 : builder.anyServer(),
-                builder.random().nextInt(builder.setting().machines() + 2));
+                builder.random.nextBoolean() ? 0 : builder.anyServer(),
+                builder.random.nextInt(builder.setting.machines() + 2));
     }
 
     /// A server stops as on TERM, perhaps before its handover is complete.
     static void stop(PlanBuilder builder, long at) {
         operateAround(builder, at);
-        long millis = builder.random().nextInt(builder.random().nextBoolean() ? 10 : 1000);
-        builder.add(at, ActionType.STOP, builder.random().nextInt(3) == 0 ? builder.anyServer() : 0, millis);
+        long millis = builder.random.nextInt(builder.random.nextBoolean() ? 10 : 1000);
+        builder.add(at, ActionType.STOP, builder.random.nextInt(3) == 0 ? builder.anyServer() : 0, millis);
         builder.add(at + millis + 1 + builder.faultDuration(), ActionType.START, 0);
     }
 
     static void crashDuringHandOver(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        if (builder.random().nextInt(3) == 0) {
+        if (builder.random.nextInt(3) == 0) {
             builder.add(at, ActionType.CUT_OFF_AT, server, builder.anyOf(POINTS));
             builder.add(at + 1000 + builder.faultDuration(), ActionType.HEAL);
         } else {
@@ -65,19 +65,15 @@ final class LeaderChanges {
 
     /// The leader's disk stalls, or stays slow while clients write.
     static void slowLeaderDisk(PlanBuilder builder, long at) {
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             builder.add(at, ActionType.SLOW_DISK, 0, DiskFaults.STALLED);
             operateAround(builder, at + 10);
             builder.add(at + builder.faultDuration(), ActionType.REPAIR_DISK, 0);
             return;
         }
-        builder.add(
-                at,
-                ActionType.SLOW_DISK,
-                0,
-                Math.max(8, SLOW_FLUSH_MICROS / builder.setting().flushMicros()));
+        builder.add(at, ActionType.SLOW_DISK, 0, Math.max(8, SLOW_FLUSH_MICROS / builder.setting.flushMicros()));
         for (int i = 0; i < WRITES_ON_SLOW_DISK; i++) {
-            builder.operate(at + builder.random().nextInt(SLOW_DISK_MILLIS));
+            builder.operate(at + builder.random.nextInt(SLOW_DISK_MILLIS));
         }
         builder.add(at + SLOW_DISK_MILLIS, ActionType.REPAIR_DISK, 0);
     }
@@ -86,14 +82,14 @@ final class LeaderChanges {
     static void freezeLeader(PlanBuilder builder, long at) {
         operateAround(builder, at);
         builder.add(
-                at, ActionType.FREEZE, 0, builder.random().nextBoolean() ? builder.millis(3) : builder.faultDuration());
+                at, ActionType.FREEZE, 0, builder.random.nextBoolean() ? builder.millis(3) : builder.faultDuration());
     }
 
     /// The leader's whole machine is suspended until another server leads. It then finds syncs from its clients, but
     /// no sign that it was replaced.
     static void suspendLeader(PlanBuilder builder, long at) {
-        long replaced = at + builder.setting().failover().leaderTimeoutMillis();
-        long resumed = replaced + ELECTION_MILLIS + builder.random().nextInt(2 * ELECTION_MILLIS);
+        long replaced = at + builder.setting.failover().leaderTimeoutMillis();
+        long resumed = replaced + ELECTION_MILLIS + builder.random.nextInt(2 * ELECTION_MILLIS);
         builder.add(at, ActionType.PARTITION, 0);
         builder.add(at, ActionType.FREEZE, 0, resumed - at);
         writeThenSync(builder, at, resumed);
@@ -103,34 +99,33 @@ final class LeaderChanges {
     /// The followers' packets are delayed while the leader hands over. It gets syncs when the successor already
     /// commits, and then the replies to its earlier pings.
     static void unnoticedHandOver(PlanBuilder builder, long at) {
-        for (int server = 1; server <= builder.setting().machines(); server++) {
+        for (int server = 1; server <= builder.setting.machines(); server++) {
             builder.add(at, ActionType.CUT, server, 0);
         }
-        int timeoutMillis = builder.setting().failover().leaderTimeoutMillis();
-        long request =
-                at + (timeoutMillis > 0 ? timeoutMillis / 3 : builder.setting().tickMillis() / 2);
+        int timeoutMillis = builder.setting.failover().leaderTimeoutMillis();
+        long request = at + (timeoutMillis > 0 ? timeoutMillis / 3 : builder.setting.tickMillis() / 2);
         builder.add(request, ActionType.HAND_OVER, 0, 0);
         writeThenSync(builder, request, request + ELECTION_MILLIS);
-        builder.add(request + ELECTION_MILLIS + 1 + builder.random().nextInt(100), ActionType.HEAL);
+        builder.add(request + ELECTION_MILLIS + 1 + builder.random.nextInt(100), ActionType.HEAL);
     }
 
     /// One client is busy until `end`, and then all send a sync.
     private static void writeThenSync(PlanBuilder builder, long begin, long end) {
         int writer = builder.anyClient();
         for (int i = 0; i < 6; i++) {
-            long atMillis = builder.random().nextLong(begin, end);
-            builder.add(atMillis, ActionType.OPERATE, writer, builder.random().nextLong());
+            long atMillis = builder.random.nextLong(begin, end);
+            builder.add(atMillis, ActionType.OPERATE, writer, builder.random.nextLong());
         }
-        for (int client = 1; client <= builder.clients(); client++) {
+        for (int client = 1; client <= builder.clients; client++) {
             builder.add(end, ActionType.SYNC, client);
         }
     }
 
     /// Requests that are in flight at that time.
     private static void operateAround(PlanBuilder builder, long at) {
-        int millis = 2 + (builder.setting().latencyMicros() + builder.setting().flushMicros()) / 500;
+        int millis = 2 + (builder.setting.latencyMicros() + builder.setting.flushMicros()) / 500;
         for (int i = 0; i < 6; i++) {
-            builder.operate(Math.max(0, at + builder.random().nextInt(-millis, millis)));
+            builder.operate(Math.max(0, at + builder.random.nextInt(-millis, millis)));
         }
     }
 }

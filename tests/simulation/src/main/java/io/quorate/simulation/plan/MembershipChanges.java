@@ -31,13 +31,13 @@ final class MembershipChanges {
 
     /// A spare machine joins, sometimes as an observer first.
     static void join(PlanBuilder builder, long at) {
-        Membership membership = builder.setting().membership();
+        Membership membership = builder.setting.membership();
         if (membership.spares() == 0) {
             changeRole(builder, at);
             return;
         }
-        RandomGenerator random = builder.random();
-        int server = builder.setting().machines() - random.nextInt(membership.spares());
+        RandomGenerator random = builder.random;
+        int server = builder.setting.machines() - random.nextInt(membership.spares());
         builder.add(at, ActionType.INSTALL, server);
         long later = at + builder.millis(10);
         if (random.nextBoolean()) {
@@ -49,22 +49,22 @@ final class MembershipChanges {
 
     /// A server is removed. It usually keeps running for a while, and is sometimes added again.
     static void leave(PlanBuilder builder, long at) {
-        int server = builder.random().nextInt(3) == 0 ? 0 : builder.anyServer();
+        int server = builder.random.nextInt(3) == 0 ? 0 : builder.anyServer();
         builder.add(at, ActionType.REMOVE, server);
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             long gone = at + builder.millis(5);
             builder.add(gone, ActionType.KILL, server == 0 ? builder.anyServer() : server);
             builder.add(gone + builder.faultDuration(), ActionType.START, server == 0 ? builder.anyServer() : server);
         }
-        if (server != 0 && builder.random().nextBoolean()) {
+        if (server != 0 && builder.random.nextBoolean()) {
             builder.add(at + builder.millis(20), ActionType.ADD_VOTER, server);
         }
     }
 
     static void changeRole(PlanBuilder builder, long at) {
         int server = builder.serverOrLeader();
-        builder.add(at, builder.random().nextBoolean() ? ActionType.ADD_VOTER : ActionType.ADD_OBSERVER, server);
-        if (builder.random().nextBoolean()) {
+        builder.add(at, builder.random.nextBoolean() ? ActionType.ADD_VOTER : ActionType.ADD_OBSERVER, server);
+        if (builder.random.nextBoolean()) {
             builder.add(at + builder.millis(10), ActionType.ADD_VOTER, server);
         }
     }
@@ -72,7 +72,7 @@ final class MembershipChanges {
     /// A server gets a new address: first the reconfiguration, then a restart. The server may restart before it
     /// has saved the new configuration.
     static void move(PlanBuilder builder, long at) {
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             changePorts(builder, at);
             return;
         }
@@ -85,8 +85,8 @@ final class MembershipChanges {
 
     /// Some or all servers get new ports. One server may be down and miss the change.
     private static void changePorts(PlanBuilder builder, long at) {
-        RandomGenerator random = builder.random();
-        int servers = builder.setting().servers();
+        RandomGenerator random = builder.random;
+        int servers = builder.setting.servers();
         if (random.nextInt(3) == 0) {
             int away = builder.anyServer();
             builder.add(at, ActionType.KILL, away);
@@ -100,9 +100,9 @@ final class MembershipChanges {
 
     /// Replaces the whole member list.
     static void replace(PlanBuilder builder, long at) {
-        RandomGenerator random = builder.random();
-        int machines = builder.setting().machines();
-        for (int i = 0; i < builder.setting().membership().spares(); i++) {
+        RandomGenerator random = builder.random;
+        int machines = builder.setting.machines();
+        for (int i = 0; i < builder.setting.membership().spares(); i++) {
             builder.add(at, ActionType.INSTALL, machines - i);
         }
         int voters = 1 + random.nextInt(Math.min(MAX_VOTERS, machines));
@@ -120,32 +120,28 @@ final class MembershipChanges {
 
     /// A server crashes during a reconfiguration.
     static void crashDuringChange(PlanBuilder builder, long at) {
-        RandomGenerator random = builder.random();
+        RandomGenerator random = builder.random;
         int server = random.nextInt(2) == 0 ? 0 : builder.anyServer();
         int point = builder.anyOf(POINTS_DURING_RECONFIG);
         MachineFaults.crashAt(builder, at, server, point);
         change(builder, at + 1);
-        long time = at;
-        for (int i = 0; i < 3; i++) {
-            time += 1 + builder.faultDuration();
-            builder.add(time, ActionType.START, server);
-        }
+        MachineFaults.startRepeatedly(builder, at, server);
     }
 
     /// The leader proposes a reconfiguration that reaches few servers or none.
     static void uncommittedChange(PlanBuilder builder, long at) {
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             builder.add(at, ActionType.PARTITION, 0, builder.anyServer());
         } else {
             builder.add(at, ActionType.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_REQUESTED.number());
         }
-        if (builder.random().nextBoolean()) {
+        if (builder.random.nextBoolean()) {
             change(builder, at + builder.millis(1));
         } else {
             promote(builder, at + builder.millis(1));
         }
-        long end = at + builder.millis(builder.setting().syncLimitTicks()) + 1;
-        if (builder.random().nextBoolean()) {
+        long end = at + builder.millis(builder.setting.syncLimitTicks()) + 1;
+        if (builder.random.nextBoolean()) {
             builder.add(end, builder.killOrPower(), 0);
         }
         builder.add(end + builder.millis(5), ActionType.HEAL);
@@ -156,25 +152,25 @@ final class MembershipChanges {
     /// storm. Unless it removes itself, the proposed configuration has no quorum without it. This
     /// must come last: a later election or reconfiguration would free a server that is stuck.
     static void endWithAbandonedChange(PlanBuilder builder) {
-        long tick = builder.setting().tickMillis();
-        long at = builder.millis() - (builder.setting().syncLimitTicks() + 5) * tick;
+        long tick = builder.setting.tickMillis();
+        long at = builder.millis() - (builder.setting.syncLimitTicks() + 5) * tick;
         long healed = at - 20 * tick;
-        if (builder.setting().servers() < 3 || healed < 0) {
+        if (builder.setting.servers() < 3 || healed < 0) {
             return;
         }
         builder.add(healed, ActionType.HEAL);
         builder.add(healed, ActionType.START, 0);
         builder.add(healed + 10 * tick, ActionType.MEMBERS, 0, 1, 2, 3);
         builder.add(at, ActionType.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_REQUESTED.number());
-        builder.add(at, ActionType.REMOVE, 1 + builder.random().nextInt(3));
+        builder.add(at, ActionType.REMOVE, 1 + builder.random.nextInt(3));
     }
 
     /// An observer becomes a voter.
     private static void promote(PlanBuilder builder, long at) {
-        int observers = builder.setting().membership().observers();
+        int observers = builder.setting.membership().observers();
         int server = observers == 0
                 ? builder.anyServer()
-                : builder.setting().servers() + 1 + builder.random().nextInt(observers);
+                : builder.setting.servers() + 1 + builder.random.nextInt(observers);
         builder.add(at, ActionType.ADD_VOTER, server);
     }
 
@@ -194,8 +190,8 @@ final class MembershipChanges {
     /// Some disks are slow during a reconfiguration, then all servers lose power. A joining or leaving server
     /// may then have more txns than the voters.
     static void powerFailureDuringChange(PlanBuilder builder, long at) {
-        RandomGenerator random = builder.random();
-        int machines = builder.setting().machines();
+        RandomGenerator random = builder.random;
+        int machines = builder.setting.machines();
         for (int server = 1; server <= machines; server++) {
             if (random.nextBoolean()) {
                 builder.add(at, ActionType.SLOW_DISK, server, 20 + random.nextInt(200));
@@ -213,7 +209,7 @@ final class MembershipChanges {
     /// The only voter has a slow disk, and crashes while another server is added or replaces it. The other
     /// server may then have more txns.
     static void changeOfSingleVoter(PlanBuilder builder, long at) {
-        RandomGenerator random = builder.random();
+        RandomGenerator random = builder.random;
         int only = builder.anyServer();
         int other = builder.serverOtherThan(only);
         builder.add(at, ActionType.MEMBERS, 0, only);
@@ -234,7 +230,7 @@ final class MembershipChanges {
     }
 
     private static void change(PlanBuilder builder, long at) {
-        switch (builder.random().nextInt(4)) {
+        switch (builder.random.nextInt(4)) {
             case 0 -> leave(builder, at);
             case 1 -> changeRole(builder, at);
             case 2 -> join(builder, at);
@@ -245,7 +241,7 @@ final class MembershipChanges {
     /// Several reconfigurations in quick succession.
     static void burst(PlanBuilder builder, long at) {
         long time = at;
-        for (int i = 2 + builder.random().nextInt(5); i > 0; i--) {
+        for (int i = 2 + builder.random.nextInt(5); i > 0; i--) {
             change(builder, time);
             time += builder.millis(4);
         }
@@ -253,15 +249,13 @@ final class MembershipChanges {
 
     /// The observers are partitioned from the voters.
     static void partitionObservers(PlanBuilder builder, long at) {
-        Membership membership = builder.setting().membership();
+        Membership membership = builder.setting.membership();
         if (membership.observers() == 0) {
             changeRole(builder, at);
             return;
         }
-        long[] side = new long[membership.observers()];
-        for (int i = 0; i < side.length; i++) {
-            side[i] = 1L + builder.setting().servers() + i;
-        }
+        long first = builder.setting.servers() + 1L;
+        long[] side = LongStream.range(first, first + membership.observers()).toArray();
         builder.add(at, ActionType.PARTITION, side);
         builder.add(at + builder.faultDuration(), ActionType.HEAL);
     }

@@ -11,8 +11,8 @@ final class MemoryLimits {
     private MemoryLimits() {}
 
     static void addTo(PlanBuilder builder) {
-        RandomGenerator random = builder.random();
-        for (int server = 1; server <= builder.setting().machines(); server++) {
+        RandomGenerator random = builder.random;
+        for (int server = 1; server <= builder.setting.machines(); server++) {
             builder.add(0, ActionType.MEMORY_LIMIT, server, anyLimit(random));
         }
         for (int i = random.nextInt(4); i > 0; i--) {
@@ -33,12 +33,12 @@ final class MemoryLimits {
 
     /// The tree grows without a limit, as with ZooKeeper. Then the servers restart with one.
     private static void addMigration(PlanBuilder builder) {
-        RandomGenerator random = builder.random();
+        RandomGenerator random = builder.random;
         long halfMillis = builder.millis() / 2;
         for (int i = 0; i < 200; i++) {
             builder.add(random.nextLong(halfMillis), ActionType.GROW, builder.anyClient(), random.nextLong());
         }
-        for (int server = 1; server <= builder.setting().machines(); server++) {
+        for (int server = 1; server <= builder.setting.machines(); server++) {
             long at = halfMillis + random.nextLong(halfMillis / 2);
             builder.add(0, ActionType.MEMORY_LIMIT, server, 0);
             builder.add(at, ActionType.MEMORY_LIMIT, server, SMALLEST_BYTES + random.nextLong(SMALLEST_BYTES / 4));
@@ -49,11 +49,11 @@ final class MemoryLimits {
 
     /// Observers may be too small for any tree. At the end they get enough heap, as all servers must then serve.
     private static void addSmallObservers(PlanBuilder builder) {
-        EnsembleSettings setting = builder.setting();
+        EnsembleSettings setting = builder.setting;
         long lastMillis = builder.millis() - 1;
         boolean rolesChange = setting.membership().reconfigurable();
         for (int server = rolesChange ? 1 : setting.servers() + 1; server <= setting.machines(); server++) {
-            if (!rolesChange && builder.random().nextBoolean()) {
+            if (!rolesChange && builder.random.nextBoolean()) {
                 builder.add(0, ActionType.MEMORY_LIMIT, server, SMALLEST_BYTES / 3);
             }
             builder.add(lastMillis, ActionType.MEMORY_LIMIT, server, 0);

@@ -9,9 +9,9 @@ import java.util.random.RandomGenerator;
 
 /// A plan under construction.
 final class PlanBuilder {
-    private final RandomGenerator random;
-    private final EnsembleSettings setting;
-    private final int clients;
+    final RandomGenerator random;
+    final EnsembleSettings setting;
+    final int clients;
     private final long millis;
     private final List<Action> actions = new ArrayList<>();
 
@@ -20,18 +20,6 @@ final class PlanBuilder {
         this.setting = setting;
         this.clients = 1 + random.nextInt(6);
         this.millis = (20 + random.nextInt(180)) * (long) setting.tickMillis();
-    }
-
-    RandomGenerator random() {
-        return random;
-    }
-
-    EnsembleSettings setting() {
-        return setting;
-    }
-
-    int clients() {
-        return clients;
     }
 
     /// The duration of the storm.

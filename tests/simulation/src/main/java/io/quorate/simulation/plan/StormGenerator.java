@@ -143,12 +143,12 @@ public final class StormGenerator {
         if (hasLimits) {
             MemoryLimits.addTo(builder);
         }
-        if (builder.setting().membership().reconfigurable()
+        if (builder.setting.membership().reconfigurable()
                 && streams.stream("ending").nextInt(4) == 0) {
             MembershipChanges.endWithAbandonedChange(builder);
         }
         ClientLoad.addAroundFaults(builder, streams.stream("load"));
-        return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
+        return new Plan(seed, builder.setting, builder.clients, builder.millis(), builder.actions());
     }
 
     private static ZooKeeperPeers zooKeepers(RandomGenerator random, int servers, StormOptions options) {
@@ -238,11 +238,11 @@ public final class StormGenerator {
     }
 
     private static void addActions(PlanBuilder builder, StormOptions options) {
-        RandomGenerator random = builder.random();
-        for (int server = 1; server <= builder.setting().machines(); server++) {
+        RandomGenerator random = builder.random;
+        for (int server = 1; server <= builder.setting.machines(); server++) {
             builder.add(random.nextInt(4) == 0 ? builder.millis(20) : random.nextInt(2000), ActionType.START, server);
         }
-        if (builder.setting().membership().reconfigurable()) {
+        if (builder.setting.membership().reconfigurable()) {
             for (int i = random.nextInt(20) + (options.operators() ? 1 : 0); i > 0; i--) {
                 CHANGES.get(random.nextInt(CHANGES.size())).addTo(builder, random.nextLong(builder.millis()));
             }
@@ -260,7 +260,7 @@ public final class StormGenerator {
 
     /// The loss of a majority comes late, because fewer invariants are checked after a recovery.
     private static void addDisasters(PlanBuilder builder) {
-        RandomGenerator random = builder.random();
+        RandomGenerator random = builder.random;
         for (int i = 1 + random.nextInt(8); i > 0; i--) {
             DISASTERS.get(random.nextInt(DISASTERS.size())).addTo(builder, random.nextLong(builder.millis()));
         }
@@ -274,7 +274,7 @@ public final class StormGenerator {
 
     /// Schedules client operations at random times, some of them in bursts.
     private static void operations(PlanBuilder builder, int busy) {
-        RandomGenerator random = builder.random();
+        RandomGenerator random = builder.random;
         int count = busy * (50 + random.nextInt(800));
         for (int i = 0; i < count; i++) {
             long at = random.nextLong(builder.millis());

@@ -2,7 +2,6 @@ package io.quorate.simulation.fuzz;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ClientCodec.ReplyFrame;
 import io.quorate.protocol.client.ClientCodec.RequestFrame;
@@ -19,9 +18,8 @@ final class ClientTargets {
     static void handshake(byte[] frame) throws Exception {
         ConnectRequest request = GuardedDecoder.decodeOrNull(frame, () -> ClientCodec.readConnectRequest(frame));
         if (request != null) {
-            JuteWriter out = new JuteWriter();
-            ClientCodec.writeConnectRequest(request, out);
-            DeepEquality.check(request, ClientCodec.readConnectRequest(out.toByteArray()));
+            byte[] written = ZooKeeperRecords.encoded(out -> ClientCodec.writeConnectRequest(request, out));
+            DeepEquality.check(request, ClientCodec.readConnectRequest(written));
         }
         ConnectResponse response = GuardedDecoder.decodeOrNull(frame, () -> ClientCodec.readConnectResponse(frame));
         if (response != null) {
@@ -33,9 +31,9 @@ final class ClientTargets {
     static void request(byte[] frame) throws Exception {
         RequestFrame request = GuardedDecoder.decodeOrNull(frame, () -> ClientCodec.readRequest(frame));
         if (request != null) {
-            JuteWriter out = new JuteWriter();
-            ClientCodec.writeRequest(request.xid(), request.request(), out);
-            DeepEquality.check(request, ClientCodec.readRequest(out.toByteArray()));
+            byte[] written =
+                    ZooKeeperRecords.encoded(out -> ClientCodec.writeRequest(request.xid(), request.request(), out));
+            DeepEquality.check(request, ClientCodec.readRequest(written));
         }
     }
 
@@ -64,8 +62,6 @@ final class ClientTargets {
     }
 
     private static byte[] written(ServerMessage message) {
-        JuteWriter out = new JuteWriter();
-        ClientCodec.writeMessage(message, out);
-        return out.toByteArray();
+        return ZooKeeperRecords.encoded(out -> ClientCodec.writeMessage(message, out));
     }
 }

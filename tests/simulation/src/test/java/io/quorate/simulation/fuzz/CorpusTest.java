@@ -17,7 +17,7 @@ class CorpusTest {
     @EnumSource(to = "DIRECTORY")
     void theSeedsAreWhatServersAndClientsWrite(Target target) throws Exception {
         SortedMap<String, byte[]> made = new TreeMap<>(Seeds.of(target));
-        SortedMap<String, byte[]> kept = new TreeMap<>(Corpus.of(target));
+        SortedMap<String, byte[]> kept = new TreeMap<>(target.corpus());
         kept.keySet().removeIf(name -> !name.startsWith(Seeds.PREFIX));
 
         assertThat(kept.keySet()).isEqualTo(made.keySet());

@@ -19,7 +19,7 @@ class DecodersTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource
     void theCorpusPasses(Target target) throws Exception {
-        for (Map.Entry<String, byte[]> input : Corpus.of(target).entrySet()) {
+        for (Map.Entry<String, byte[]> input : target.corpus().entrySet()) {
             take(target, input.getValue(), input.getKey());
         }
     }
@@ -28,7 +28,7 @@ class DecodersTest {
     @EnumSource
     @NotQuick
     void mutatedInputsPass(Target target) throws Exception {
-        List<byte[]> corpus = List.copyOf(Corpus.of(target).values());
+        List<byte[]> corpus = List.copyOf(target.corpus().values());
         Mutator mutator = new Mutator(new RandomStreams(SEED).stream(target.targetName()), corpus);
         for (int round = 0; round < target.testRounds() / DIVISOR; round++) {
             take(target, mutator.next(), "round " + round);

@@ -3,9 +3,9 @@ package io.quorate.simulation.fuzz;
 import io.quorate.protocol.client.Request;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,51 +20,33 @@ final class DeepEquality {
 
     /// @throws AssertionError if they differ
     static void check(@Nullable Object once, @Nullable Object again) {
-        if (!same(once, again)) {
+        if (!Objects.equals(comparable(once), comparable(again))) {
             throw new AssertionError("read " + once + ", wrote it, and then read " + again);
         }
     }
 
-    static boolean same(@Nullable Object one, @Nullable Object other) {
-        return switch (one) {
-            case byte[] bytes -> other instanceof byte[] others && Arrays.equals(bytes, others);
+    /// A form of the value whose `equals` compares all content.
+    private static @Nullable Object comparable(@Nullable Object value) {
+        return switch (value) {
+            case byte[] bytes -> ByteBuffer.wrap(bytes);
             // A malformed request keeps only its opcode.
-            case Request.Malformed malformed -> other instanceof Request.Malformed twin && malformed.op() == twin.op();
-            case Record members -> sameRecords(members, other);
-            case List<?> list -> other instanceof List<?> others && sameElements(list, others);
-            case Map<?, ?> map -> other instanceof Map<?, ?> others && sameMaps(map, others);
-            case null, default -> Objects.equals(one, other);
+            case Request.Malformed malformed -> List.of(Request.Malformed.class, malformed.op());
+            case Record members -> List.of(members.getClass(), components(members));
+            case List<?> list -> elements(list);
+            // Also compares the order of the entries, which is their order on the wire.
+            case Map<?, ?> map -> List.of(Map.class, elements(map.keySet()), elements(map.values()));
+            case null, default -> value;
         };
     }
 
-    /// Also compares the order of the entries, which is their order on the wire.
-    private static boolean sameMaps(Map<?, ?> map, Map<?, ?> other) {
-        return sameElements(map.keySet(), other.keySet()) && sameElements(map.values(), other.values());
+    private static List<?> elements(Collection<?> values) {
+        return values.stream().map(DeepEquality::comparable).toList();
     }
 
-    private static boolean sameElements(Collection<?> one, Collection<?> other) {
-        if (one.size() != other.size()) {
-            return false;
-        }
-        Iterator<?> others = other.iterator();
-        for (Object element : one) {
-            if (!same(element, others.next())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean sameRecords(Record one, @Nullable Object other) {
-        if (other == null || one.getClass() != other.getClass()) {
-            return false;
-        }
-        for (Method accessor : ACCESSORS.computeIfAbsent(one.getClass(), DeepEquality::accessors)) {
-            if (!same(value(accessor, one), value(accessor, other))) {
-                return false;
-            }
-        }
-        return true;
+    private static List<?> components(Record members) {
+        return ACCESSORS.computeIfAbsent(members.getClass(), DeepEquality::accessors).stream()
+                .map(accessor -> comparable(value(accessor, members)))
+                .toList();
     }
 
     private static @Nullable Object value(Method accessor, Object of) {

@@ -8,7 +8,6 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
@@ -84,7 +83,7 @@ final class FileSeeds {
         seeds.add("close-session-old", Arrays.copyOf(old, 32));
     }
 
-    static void historyChecker(Seeds seeds) {
+    static void histories(Seeds seeds) {
         seeds.add("every-kind", buffers(history(5)));
         List<LoggedTxn> twice = new ArrayList<>(history(5));
         twice.addAll(history(6));
@@ -92,9 +91,7 @@ final class FileSeeds {
     }
 
     private static byte[] buffers(List<LoggedTxn> txns) {
-        JuteWriter out = new JuteWriter();
-        txns.forEach(txn -> out.writeBuffer(txn.encoded()));
-        return out.toByteArray();
+        return ZooKeeperRecords.encoded(out -> txns.forEach(txn -> out.writeBuffer(txn.encoded())));
     }
 
     static void snapshotFiles(Seeds seeds) throws Exception {
@@ -110,9 +107,7 @@ final class FileSeeds {
     }
 
     static void snapshotStreams(Seeds seeds) throws Exception {
-        JuteWriter signature = new JuteWriter();
-        signature.writeString("BenWasHere");
-        seeds.add("stock", ZooKeeperRecords.joined(body(), signature.toByteArray()));
+        seeds.add("stock", ZooKeeperRecords.joined(body(), PeerSeeds.jute("BenWasHere")));
     }
 
     private static byte[] body() throws Exception {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerCapabilities;
@@ -107,10 +106,8 @@ final class PeerSeeds {
         return ZooKeeperRecords.bytes(new QuorumPacket(type, zxid, data, null));
     }
 
-    private static byte[] written(PeerMessage message) {
-        JuteWriter out = new JuteWriter();
-        PeerCodec.write(message, out);
-        return out.toByteArray();
+    static byte[] written(PeerMessage message) {
+        return ZooKeeperRecords.encoded(out -> PeerCodec.write(message, out));
     }
 
     private static byte[] sessions() {
@@ -118,15 +115,11 @@ final class PeerSeeds {
     }
 
     private static byte[] ints(int... values) {
-        JuteWriter out = new JuteWriter();
-        Arrays.stream(values).forEach(out::writeInt);
-        return out.toByteArray();
+        return ZooKeeperRecords.encoded(out -> Arrays.stream(values).forEach(out::writeInt));
     }
 
     private static byte[] longs(long... values) {
-        JuteWriter out = new JuteWriter();
-        Arrays.stream(values).forEach(out::writeLong);
-        return out.toByteArray();
+        return ZooKeeperRecords.encoded(out -> Arrays.stream(values).forEach(out::writeLong));
     }
 
     static void hellos(Seeds seeds) {
@@ -140,10 +133,8 @@ final class PeerSeeds {
         return ElectionCodec.writeHello(new ElectionCodec.Hello(new ServerId(3), List.of(addresses)));
     }
 
-    private static byte[] jute(String text) {
-        JuteWriter out = new JuteWriter();
-        out.writeString(text);
-        return out.toByteArray();
+    static byte[] jute(String text) {
+        return ZooKeeperRecords.encoded(out -> out.writeString(text));
     }
 
     static void notifications(Seeds seeds) throws Exception {

@@ -1,7 +1,6 @@
 package io.quorate.simulation.fuzz;
 
 import io.quorate.protocol.JuteReader;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionCodec.Hello;
@@ -79,9 +78,7 @@ final class PeerTargets {
     }
 
     private static void writeAndRead(PeerMessage message, Function<JuteReader, PeerMessage> codec) {
-        JuteWriter out = new JuteWriter();
-        PeerCodec.write(message, out);
-        byte[] written = out.toByteArray();
+        byte[] written = PeerSeeds.written(message);
         DeepEquality.check(written.length, PeerCodec.sizeOfPacket(written, 0, written.length));
         DeepEquality.check(message, codec.apply(new JuteReader(written)));
     }

@@ -1,8 +1,14 @@
 package io.quorate.simulation.fuzz;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The fuzz targets. Each accepts arbitrary bytes, and throws if a decoder violates its contract.
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
@@ -15,7 +21,7 @@ enum Target {
     HELLO(10_000, PeerTargets::hello, PeerSeeds::hellos),
     NOTIFICATION(20_000, PeerTargets::notification, PeerSeeds::notifications),
     TXN(10_000, TxnTargets::txn, FileSeeds::txns),
-    HISTORY(4_000, TxnTargets::history, FileSeeds::historyChecker),
+    HISTORY(4_000, TxnTargets::history, FileSeeds::histories),
     SNAPSHOT_FILE(4_000, SnapshotTargets::file, FileSeeds::snapshotFiles),
     SNAPSHOT_BODY(4_000, SnapshotTargets::body, FileSeeds::snapshotBodies),
     SNAPSHOT_STREAM(4_000, SnapshotTargets::stream, FileSeeds::snapshotStreams),
@@ -48,6 +54,17 @@ enum Target {
     /// The number of mutated inputs that the regular tests try.
     int testRounds() {
         return testRounds;
+    }
+
+    /// The stored inputs. Sorted by name, because the order of a directory listing is undefined.
+    SortedMap<String, byte[]> corpus() throws IOException {
+        SortedMap<String, byte[]> inputs = new TreeMap<>();
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/fuzz", targetName()))) {
+            for (Path file : files.toList()) {
+                inputs.put(String.valueOf(file.getFileName()), Files.readAllBytes(file));
+            }
+        }
+        return inputs;
     }
 
     void run(byte[] input) throws Exception {

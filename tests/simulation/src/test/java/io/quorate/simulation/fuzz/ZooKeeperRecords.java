@@ -1,9 +1,11 @@
 package io.quorate.simulation.fuzz;
 
+import io.quorate.protocol.JuteWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
@@ -41,6 +43,13 @@ final class ZooKeeperRecords {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
+    }
+
+    /// The bytes that one of Quorate's encoders writes.
+    static byte[] encoded(Consumer<JuteWriter> encoder) {
+        JuteWriter out = new JuteWriter();
+        encoder.accept(out);
+        return out.toByteArray();
     }
 
     static byte[] joined(byte[]... parts) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Loads its own copy of project classes, some of them mutated. Libraries and the JDK are shared.
 final class MutantLoader extends ClassLoader {
@@ -15,14 +14,12 @@ final class MutantLoader extends ClassLoader {
             List.of("io.quorate.recipe.", "io.quorate.simulation.recipe.", SeedRun.class.getName());
 
     private final List<String> prefixes;
-    private final ClassLoader original;
     private final Map<String, byte[]> mutated;
 
     /// @param prefixes of the names of the classes to copy
     MutantLoader(ClassLoader original, List<String> prefixes, Map<String, byte[]> mutated) {
         super(original);
         this.prefixes = prefixes;
-        this.original = original;
         this.mutated = mutated;
     }
 
@@ -38,19 +35,12 @@ final class MutantLoader extends ClassLoader {
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {
-        byte[] bytes = mutated.get(name);
-        if (bytes == null) {
-            bytes = originalBytes(name);
-        }
-        if (bytes == null) {
-            throw new ClassNotFoundException(name);
-        }
-        return defineClass(name, bytes, 0, bytes.length);
-    }
-
-    private byte @Nullable [] originalBytes(String name) throws ClassNotFoundException {
-        try (InputStream in = original.getResourceAsStream(name.replace('.', '/') + ".class")) {
-            return in == null ? null : in.readAllBytes();
+        try (InputStream original = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+            byte[] bytes = mutated.containsKey(name) || original == null ? mutated.get(name) : original.readAllBytes();
+            if (bytes == null) {
+                throw new ClassNotFoundException(name);
+            }
+            return defineClass(name, bytes, 0, bytes.length);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }

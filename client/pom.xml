@@ -48,6 +48,11 @@
           <artifactId>quorate-apache</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -39,4 +39,24 @@
       <artifactId>lit-html</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- A build without tests does not need these modules. -->
+    <profile>
+      <id>test-modules</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.apache.ApacheServer;
+import io.quorate.harness.Ports;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.SessionId;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,23 +36,19 @@ final class UnwillingServersTest {
 
     private final BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
 
+    @AutoClose
+    private final ServerSocket listener;
+
+    UnwillingServersTest() throws IOException {
+        listener = new ServerSocket(Ports.reserve(), 10, InetAddress.getLoopbackAddress());
+    }
+
     private Client open(String servers, int timeoutMillis) {
         return Client.open(
                 ClientSettings.of(ConnectString.parse(servers))
                         .withSessionTimeout(Duration.ofMillis(timeoutMillis))
                         .withRequestTimeout(Duration.ofSeconds(10)),
                 events::add);
-    }
-
-    /// A port that nobody listens on.
-    private static int deadPort() throws IOException {
-        try (ServerSocket socket = listen()) {
-            return socket.getLocalPort();
-        }
-    }
-
-    private static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     }
 
     private static byte[] frame(Socket socket) throws IOException {
@@ -93,8 +91,8 @@ final class UnwillingServersTest {
 
     @Test
     void callFailsOnceEveryServerHasBeenTriedAndSaysWhich() throws Exception {
-        int first = deadPort();
-        int second = deadPort();
+        int first = Ports.reserve();
+        int second = Ports.reserve();
         try (Client client = open("127.0.0.1:" + first + ",127.0.0.1:" + second, 3000)) {
             assertThatThrownBy(() -> Client.await(client.getData("/x", false)))
                     .hasMessageStartingWith("KeeperErrorCode = ConnectionLoss for /x (")
@@ -108,7 +106,7 @@ final class UnwillingServersTest {
     @Test
     void findsTheOneServerThatAnswers(@TempDir Path directory) throws Exception {
         try (ApacheServer server = new ApacheServer(directory);
-                Client client = open("127.0.0.1:" + deadPort() + "," + server.address(), 10_000)) {
+                Client client = open("127.0.0.1:" + Ports.reserve() + "," + server.address(), 10_000)) {
             assertThat(client.awaitConnected(10_000)).isEqualTo(ConnectionState.CONNECTED);
             assertThat(Client.await(client.getData("/", false)).data()).isEmpty();
         }
@@ -132,8 +130,7 @@ final class UnwillingServersTest {
 
     @Test
     void refusedSessionIsExpiredForGood() throws Exception {
-        try (ServerSocket listener = listen();
-                Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000)) {
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000)) {
             try (Socket connection = listener.accept()) {
                 grantSession(connection, 3000);
                 assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
@@ -152,15 +149,13 @@ final class UnwillingServersTest {
 
     @Test
     void sessionIsGivenUpWhenNobodyAnswersForLongerThanItsTimeout() throws Exception {
-        Client client;
-        try (ServerSocket listener = listen()) {
-            client = open("127.0.0.1:" + listener.getLocalPort(), 600);
-            try (Socket connection = listener.accept()) {
+        try (var _ = open("127.0.0.1:" + listener.getLocalPort(), 600)) {
+            try (listener;
+                    Socket connection = listener.accept()) {
                 grantSession(connection, 600);
                 assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
             }
-        }
-        try (client) {
+
             assertThat(nextState()).isEqualTo(WatchEvent.State.DISCONNECTED);
             assertThat(nextState()).isEqualTo(WatchEvent.State.EXPIRED);
         }
@@ -168,8 +163,7 @@ final class UnwillingServersTest {
 
     @Test
     void pingsAnIdleServerAndLeavesASilentOne() throws Exception {
-        try (ServerSocket listener = listen();
-                Client client = open("127.0.0.1:" + listener.getLocalPort(), 900);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 900);
                 Socket connection = listener.accept()) {
             grantSession(connection, 900);
             assertThat(ClientCodec.readRequest(frame(connection)).xid()).isEqualTo(ClientCodec.PING_XID);
@@ -181,8 +175,7 @@ final class UnwillingServersTest {
 
     @Test
     void answerToADifferentRequestCostsTheConnection() throws Exception {
-        try (ServerSocket listener = listen();
-                Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
                 Socket connection = listener.accept()) {
             grantSession(connection, 3000);
             var call = client.sync("/x");
@@ -195,8 +188,7 @@ final class UnwillingServersTest {
 
     @Test
     void unknownErrorNumbersAreKept() throws Exception {
-        try (ServerSocket listener = listen();
-                Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
                 Socket connection = listener.accept()) {
             grantSession(connection, 3000);
             var call = client.sync("/x");
@@ -215,8 +207,7 @@ final class UnwillingServersTest {
 
     @Test
     void tooLongAnAnswerSaysHowLong() throws Exception {
-        try (ServerSocket listener = listen();
-                Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
                 Socket connection = listener.accept()) {
             grantSession(connection, 3000);
             var call = client.getChildren("/x", false);
@@ -245,8 +236,7 @@ final class UnwillingServersTest {
 
     @Test
     void leavesAServerWithoutAQuorumForOneThatHasIt(@TempDir Path directory) throws Exception {
-        try (ServerSocket listener = listen();
-                ApacheServer server = new ApacheServer(directory)) {
+        try (ApacheServer server = new ApacheServer(directory)) {
             server.stop();
             String readOnly = "127.0.0.1:" + listener.getLocalPort();
             ClientSettings settings = ClientSettings.of(ConnectString.parse(readOnly + "," + server.address()))

@@ -8,13 +8,11 @@ import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.client.CreateMode;
+import io.quorate.harness.Ports;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,7 +44,7 @@ final class SubtreeTransferTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        adminPort = freePort();
+        adminPort = Ports.reserve();
         Path file = Files.writeString(directory.resolve("zoo.cfg"), """
                 dataDir=%s
                 clientPort=0
@@ -59,12 +57,6 @@ final class SubtreeTransferTest {
         client = Client.open(ClientSettings.of(ConnectString.parse("127.0.0.1:" + server.clientPort())), _ -> {});
         assertThat(client.awaitConnected(60_000).isConnected()).isTrue();
         browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @AfterAll

@@ -153,7 +153,7 @@ public final class LockCommand extends Subcommand {
 
     private int connectAndRun(ClientSettings settings) {
         Duration connectTimeout = noWait || waitSeconds != null ? Duration.ofSeconds(sessionSeconds) : NO_LIMIT;
-        StopSignals signals = StopSignals.interrupt(Thread.currentThread());
+        StopSignals signals = new StopSignals(Thread.currentThread());
         // Closing the coordinator releases the lock. Signals are closed first, so that none prevents it.
         try (Coordinator coordinator = LockConnection.open(settings, credentials, connectTimeout, err());
                 signals) {

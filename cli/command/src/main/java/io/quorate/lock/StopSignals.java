@@ -16,22 +16,17 @@ final class StopSignals implements AutoCloseable {
     private int received;
     private boolean closed;
 
-    private StopSignals(Thread thread) {
+    StopSignals(Thread thread) {
         this.thread = thread;
-    }
-
-    static StopSignals interrupt(Thread thread) {
-        StopSignals signals = new StopSignals(thread);
         boolean terminal = hasTerminal();
-        Signals.register("HUP", () -> signals.stop(HUP));
-        Signals.register("TERM", () -> signals.stop(TERM));
+        Signals.register("HUP", () -> stop(HUP));
+        Signals.register("TERM", () -> stop(TERM));
         Signals.register("INT", () -> {
             // Ctrl-C in a terminal reaches the command as well, which decides what to do.
-            if (!terminal || !signals.commandRuns) {
-                signals.stop(INT);
+            if (!terminal || !commandRuns) {
+                stop(INT);
             }
         });
-        return signals;
     }
 
     /// While it runs, Ctrl-C is left to the command.

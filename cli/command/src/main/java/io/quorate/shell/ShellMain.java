@@ -8,8 +8,8 @@ import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
 import io.quorate.command.TerminalWriter;
-import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
+import io.quorate.shell.ShellOptions.Option;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.commands.SessionCommands;
 import io.quorate.shell.session.ExitCode;
@@ -34,13 +34,11 @@ public final class ShellMain {
     private static final int GLANCE_MILLIS = 20;
 
     private final ShellOptions options;
-    private final ShellStyle style;
-    private final boolean terminal;
+    private final ShellSession shell;
 
-    private ShellMain(ShellOptions options, ShellStyle style, boolean terminal) {
+    private ShellMain(ShellOptions options, ShellSession shell) {
         this.options = options;
-        this.style = style;
-        this.terminal = terminal;
+        this.shell = shell;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -62,23 +60,25 @@ public final class ShellMain {
             throws IOException, InterruptedException {
         try {
             ShellOptions options = ShellOptions.of(style, System.getenv(), arguments);
-            if (options.wantsHelp()) {
+            if (options.has(Option.HELP)) {
                 out.println(ShellOptions.usage(style));
                 out.print(Commands.summary(style));
                 return ExitCode.OK;
             }
-            if (options.wantsVersion()) {
+            if (options.has(Option.VERSION)) {
                 out.println("ZooKeeper CLI version: " + SessionCommands.version());
                 return ExitCode.OK;
             }
-            return new ShellMain(options, style, terminal).run(out, err);
+            return runSession(options, style, terminal, out, err);
         } catch (CommandException e) {
             err.println(e.getMessage());
             return e.exitCode();
         }
     }
 
-    private int run(PrintStream out, PrintStream err) throws IOException, InterruptedException {
+    private static int runSession(
+            ShellOptions options, ShellStyle style, boolean terminal, PrintStream out, PrintStream err)
+            throws IOException, InterruptedException {
         ClientConfiguration configuration;
         UnaryOperator<ClientSettings> secured;
         try {
@@ -89,37 +89,36 @@ public final class ShellMain {
             return ExitCode.UNREADABLE_CONFIGURATION;
         }
         try (ShellSession shell =
-                new ShellSession(style, servers -> secured.apply(settings(ClientSettings.of(servers))), out, err)) {
+                new ShellSession(style, servers -> secured.apply(settings(servers, options)), out, err)) {
             if (terminal) {
                 shell.useTerminal(TerminalOutput.prompt());
             }
             if (options.wantsJson()) {
                 shell.printJson();
             }
+            ShellMain main = new ShellMain(options, shell);
             int code = switch (style) {
-                case ZOOKEEPER -> runAsZooKeepers(shell, configuration.configuredCredentials(), secured);
-                case QUORATE -> runOwn(shell, configuration.credentials(options.credentials()), secured);
+                case ZOOKEEPER -> main.runAsZooKeepers(configuration.configuredCredentials());
+                case QUORATE -> main.runOwn(configuration.credentials(options.credentials()));
             };
             if (code != ExitCode.OK) {
-                explainRefusals(shell, secured);
+                main.explainRefusals();
             }
             return code;
         }
     }
 
     /// A session cannot tell a server that refuses its TLS settings from one that has no leader.
-    private static void explainRefusals(ShellSession shell, UnaryOperator<ClientSettings> secured)
-            throws InterruptedException {
+    private void explainRefusals() throws InterruptedException {
         if (shell.state() == ConnectionState.CONNECTING) {
-            ClientSettings settings = secured.apply(ClientSettings.of(ConnectString.parse(shell.servers())));
-            RunningServer.refusals(RunningServer.askBriefly(settings.servers().servers(), Probe.with(settings.tls())))
+            RunningServer.refusals(RunningServer.askBriefly(
+                            ConnectString.parse(shell.servers()).servers(), shell.probe()))
                     .forEach(shell.err()::println);
         }
     }
 
-    private int runOwn(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured)
-            throws IOException, InterruptedException {
-        if (options.wantsRaw()) {
+    private int runOwn(@Nullable String credentials) throws IOException, InterruptedException {
+        if (options.has(Option.RAW)) {
             shell.printRaw();
         }
         shell.waitFor(options.patience());
@@ -131,20 +130,19 @@ public final class ShellMain {
             return Commands.run(options.command(), shell);
         }
         if (TerminalOutput.console() == null) {
-            return new PromptLoop(shell, plainLines(shell), false).run();
+            return new PromptLoop(shell, plainLines(), false).run();
         }
         shell.out().println("Quorate " + SessionCommands.ownVersion() + ". `help` lists the commands, Ctrl-D leaves.");
         shell.begin();
-        explainRefusals(shell, secured);
+        explainRefusals();
         boolean colours = TerminalWriter.wantsColours();
-        try (LineSource lines = new EditedLines(shell, new OwnPrompt(shell, colours)::text)) {
+        try (LineSource lines = new EditedLines(shell, new PromptText(shell, colours)::text)) {
             shell.useTerminal(lines::answer);
             return new PromptLoop(shell, lines, colours).run();
         }
     }
 
-    private int runAsZooKeepers(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured)
-            throws IOException, InterruptedException {
+    private int runAsZooKeepers(@Nullable String credentials) throws IOException, InterruptedException {
         if (!options.wantsJson()) {
             shell.out().println("Connecting to " + options.server());
         }
@@ -153,17 +151,18 @@ public final class ShellMain {
             // If the server rejects them, the session ends, which is an event.
             var unused = Credentials.parse(credentials).sendWith(shell.client());
         }
-        if (options.waitsForConnection() && !connected(shell.client(), shell.err())) {
+        if (options.has(Option.WAIT) && !connected(shell.client(), shell.err())) {
             return ExitCode.FAILED;
         }
-        return options.command().isEmpty() ? interact(shell, secured) : Commands.run(options.command(), shell);
+        return options.command().isEmpty() ? interact() : Commands.run(options.command(), shell);
     }
 
-    private ClientSettings settings(ClientSettings defaults) {
-        return defaults.withSessionTimeout(Duration.ofMillis(options.timeoutMillis()))
+    private static ClientSettings settings(ConnectString servers, ShellOptions options) {
+        return ClientSettings.of(servers)
+                .withSessionTimeout(Duration.ofMillis(options.timeoutMillis()))
                 .withRequestTimeout(
                         Duration.ofMillis(Math.max(2L * options.timeoutMillis(), MIN_REQUEST_TIMEOUT_MILLIS)))
-                .withReadOnlyAllowed(options.readOnly());
+                .withReadOnlyAllowed(options.has(Option.READ_ONLY));
     }
 
     private boolean connected(Client client, PrintStream err) throws InterruptedException {
@@ -174,28 +173,27 @@ public final class ShellMain {
         return false;
     }
 
-    private static int interact(ShellSession shell, UnaryOperator<ClientSettings> secured)
-            throws IOException, InterruptedException {
+    private int interact() throws IOException, InterruptedException {
         boolean terminal = TerminalOutput.console() != null;
         shell.out().println("Welcome to ZooKeeper!");
         shell.out().println("JLine support is " + (terminal ? "enabled" : "disabled"));
-        try (LineSource lines = terminal ? new EditedLines(shell, null) : plainLines(shell)) {
+        try (LineSource lines = terminal ? new EditedLines(shell, null) : plainLines()) {
             if (terminal) {
                 shell.useTerminal(lines::answer);
             }
-            greet(shell);
-            explainRefusals(shell, secured);
+            greet();
+            explainRefusals();
             return new PromptLoop(shell, lines, terminal && TerminalWriter.wantsColours()).run();
         }
     }
 
-    private static LineSource plainLines(ShellSession shell) {
+    private LineSource plainLines() {
         return new PlainLines(
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), shell.out());
     }
 
     /// Waits briefly for the connection, and prints the servers that do not reply.
-    private static void greet(ShellSession shell) throws InterruptedException {
+    private void greet() throws InterruptedException {
         Client client = shell.client();
         long deadline =
                 System.nanoTime() + Duration.ofMillis(FIRST_CONNECT_MILLIS).toNanos();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The options of the shell and the command after them. Options have the names of ZooKeeper's command line, or
@@ -17,47 +18,49 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Parsed without picocli, which takes longer to load than a short command to run.
 final class ShellOptions {
-    private record Option(List<String> names, String value, String meaning, boolean own) {
-        boolean takesValue() {
-            return !value.isEmpty();
+    enum Option {
+        SERVER("-server --server", "host:port[,host:port...][/chroot]", "the ensemble's servers (localhost:2181)"),
+        AUTH("--auth", "user:password", "add this identity to the session, with the scheme digest"),
+        CONNECT_TIMEOUT(
+                "--connect-timeout", "time", "how long to wait for a server: 10s, 500ms (5s, or until all refuse)"),
+        TIMEOUT("-timeout --timeout", "ms", "the session timeout in milliseconds (30000)"),
+        READ_ONLY("-r --read-only", "", "accept a read-only server, which has no quorum"),
+        CONFIGURATION(
+                "-client-configuration --client-configuration",
+                "file",
+                "certificates and credentials (or QUORATE_CLIENT_CONFIGURATION)"),
+        WAIT("-waitforconnection --wait-for-connection", "", "wait for the connection, up to the session timeout"),
+        OUTPUT("-o --output", "form", "text, or json: an object on each line, for programs (text)"),
+        RAW("--raw", "", "print data exactly as stored, without a line end"),
+        HELP("-h -help --help", "", "print this help"),
+        VERSION("--version", "", "print the version");
+
+        private final String spellings;
+        private final String value;
+        private final String meaning;
+
+        Option(String spellings, String value, String meaning) {
+            this.spellings = spellings;
+            this.value = value;
+            this.meaning = meaning;
+        }
+
+        List<String> names() {
+            return List.of(spellings.split(" ", -1));
         }
 
         String usage() {
-            return String.join(", ", names) + (takesValue() ? " " + value : "");
+            return (String.join(", ", names()) + " " + value).strip();
         }
 
         boolean isIn(ShellStyle style) {
-            return !own || style == ShellStyle.QUORATE;
+            return style == ShellStyle.QUORATE
+                    || !List.of(AUTH, CONNECT_TIMEOUT, RAW).contains(this);
         }
     }
 
     static final String DEFAULT_SERVER = "localhost:2181";
     static final String SERVER_VARIABLE = "QUORATE_SERVER";
-
-    private static final Option SERVER =
-            option("-server --server", "host:port[,host:port...][/chroot]", "the ensemble's servers (localhost:2181)");
-    private static final Option AUTH =
-            own("--auth", "user:password", "add this identity to the session, with the scheme digest");
-    private static final Option CONNECT_TIMEOUT =
-            own("--connect-timeout", "time", "how long to wait for a server: 10s, 500ms (5s, or until all refuse)");
-    private static final Option TIMEOUT =
-            option("-timeout --timeout", "ms", "the session timeout in milliseconds (30000)");
-    private static final Option READ_ONLY =
-            option("-r --read-only", "", "accept a read-only server, which has no quorum");
-    private static final Option CONFIGURATION = option(
-            "-client-configuration --client-configuration",
-            "file",
-            "certificates and credentials (or QUORATE_CLIENT_CONFIGURATION)");
-    private static final Option WAIT = option(
-            "-waitforconnection --wait-for-connection", "", "wait for the connection, up to the session timeout");
-    private static final Option OUTPUT =
-            option("-o --output", "form", "text, or json: an object on each line, for programs (text)");
-    private static final Option RAW = own("--raw", "", "print data exactly as stored, without a line end");
-    private static final Option HELP = option("-h -help --help", "", "print this help");
-    private static final Option VERSION = option("--version", "", "print the version");
-
-    private static final List<Option> ALL =
-            List.of(SERVER, AUTH, CONNECT_TIMEOUT, TIMEOUT, READ_ONLY, CONFIGURATION, WAIT, OUTPUT, RAW, HELP, VERSION);
 
     private final ShellStyle style;
     private final Map<String, String> environment;
@@ -70,15 +73,15 @@ final class ShellOptions {
         this.style = style;
         this.environment = environment;
         read(arguments);
-        timeoutMillis = millis(TIMEOUT, 30_000);
-        patience = given.containsKey(CONNECT_TIMEOUT)
-                ? new ConnectTimeout(millis(CONNECT_TIMEOUT, 0), true)
-                : given.containsKey(WAIT) ? new ConnectTimeout(timeoutMillis, true) : ConnectTimeout.DEFAULT;
-        String form = given.getOrDefault(OUTPUT, "text");
+        timeoutMillis = millis(Option.TIMEOUT, 30_000);
+        patience = has(Option.CONNECT_TIMEOUT)
+                ? new ConnectTimeout(millis(Option.CONNECT_TIMEOUT, 0), true)
+                : has(Option.WAIT) ? new ConnectTimeout(timeoutMillis, true) : ConnectTimeout.DEFAULT;
+        String form = given.getOrDefault(Option.OUTPUT, "text");
         if (!form.equals("text") && !form.equals("json")) {
             throw wrong("--output is \"" + form + "\"; expected text or json");
         }
-        if (wantsJson() && wantsRaw()) {
+        if (wantsJson() && has(Option.RAW)) {
             throw wrong("--raw and --output json exclude each other");
         }
     }
@@ -86,14 +89,6 @@ final class ShellOptions {
     /// @throws CommandException with the error
     static ShellOptions of(ShellStyle style, Map<String, String> environment, String... arguments) {
         return new ShellOptions(style, environment, List.of(arguments));
-    }
-
-    private static Option option(String names, String value, String meaning) {
-        return new Option(List.of(names.split(" ", -1)), value, meaning, false);
-    }
-
-    private static Option own(String name, String value, String meaning) {
-        return new Option(List.of(name), value, meaning, true);
     }
 
     private void read(List<String> arguments) {
@@ -108,12 +103,12 @@ final class ShellOptions {
             int equals = word.startsWith("--") ? word.indexOf('=') : -1;
             String name = equals < 0 ? word : word.substring(0, equals);
             Option option = called(name);
-            if (option == null || (!command.isEmpty() && (style == ShellStyle.ZOOKEEPER || !name.startsWith("--")))) {
+            if (option == null || (!command.isEmpty() && !name.startsWith("--"))) {
                 if (command.isEmpty() && word.length() > 1 && word.startsWith("-")) {
                     throw unknown(name);
                 }
                 command.add(word);
-            } else if (!option.takesValue()) {
+            } else if (option.value.isEmpty()) {
                 given.put(option, "");
             } else if (equals >= 0) {
                 given.put(option, word.substring(equals + 1));
@@ -130,7 +125,7 @@ final class ShellOptions {
     }
 
     private @Nullable Option called(String name) {
-        for (Option option : ALL) {
+        for (Option option : Option.values()) {
             if (option.isIn(style) && option.names().contains(name)) {
                 return option;
             }
@@ -142,8 +137,9 @@ final class ShellOptions {
         if (style == ShellStyle.ZOOKEEPER) {
             return wrong("There is no option " + name);
         }
-        List<String> names =
-                ALL.stream().flatMap(option -> option.names().stream()).toList();
+        List<String> names = Stream.of(Option.values())
+                .flatMap(option -> option.names().stream())
+                .toList();
         return new CommandException(
                 "Unknown option " + name + "." + NearestName.question(name, names) + " --help lists all options.");
     }
@@ -165,7 +161,7 @@ final class ShellOptions {
             // Reported below.
         }
         throw wrong(option.names().getFirst() + " is \"" + text + "\"; expected "
-                + (option.own() ? "a time such as 10s or 500ms" : "milliseconds"));
+                + (option == Option.CONNECT_TIMEOUT ? "a time such as 10s or 500ms" : "milliseconds"));
     }
 
     private static CommandException wrong(String what) {
@@ -174,13 +170,13 @@ final class ShellOptions {
 
     String server() {
         String variable = style == ShellStyle.QUORATE ? environment.getOrDefault(SERVER_VARIABLE, "") : "";
-        return given.getOrDefault(SERVER, variable.isBlank() ? DEFAULT_SERVER : variable);
+        return given.getOrDefault(Option.SERVER, variable.isBlank() ? DEFAULT_SERVER : variable);
     }
 
     /// The value of `--auth`; null if there is none.
     @Nullable
     String credentials() {
-        return given.get(AUTH);
+        return given.get(Option.AUTH);
     }
 
     int timeoutMillis() {
@@ -191,34 +187,18 @@ final class ShellOptions {
         return patience;
     }
 
-    boolean readOnly() {
-        return given.containsKey(READ_ONLY);
+    boolean has(Option option) {
+        return given.containsKey(option);
     }
 
     @Nullable
     Path configuration() {
-        String file = given.get(CONFIGURATION);
+        String file = given.get(Option.CONFIGURATION);
         return file == null ? null : Path.of(file);
     }
 
-    boolean waitsForConnection() {
-        return given.containsKey(WAIT);
-    }
-
     boolean wantsJson() {
-        return given.getOrDefault(OUTPUT, "").equals("json");
-    }
-
-    boolean wantsRaw() {
-        return given.containsKey(RAW);
-    }
-
-    boolean wantsHelp() {
-        return given.containsKey(HELP);
-    }
-
-    boolean wantsVersion() {
-        return given.containsKey(VERSION);
+        return given.getOrDefault(Option.OUTPUT, "").equals("json");
     }
 
     /// Empty for an interactive shell.
@@ -232,10 +212,10 @@ final class ShellOptions {
         lines.add("Reads and changes znodes. Without a command, it prompts for commands.");
         lines.add("Options:");
         String indent = " ".repeat(style == ShellStyle.QUORATE ? 6 : 24);
-        for (Option option : ALL) {
+        for (Option option : Option.values()) {
             if (option.isIn(style)) {
                 lines.add("  " + option.usage());
-                lines.add(indent + option.meaning());
+                lines.add(indent + option.meaning);
             }
         }
         if (style == ShellStyle.QUORATE) {

@@ -170,17 +170,12 @@ public final class LogCommand extends Subcommand {
     private boolean isAgreed() {
         while (true) {
             String answer = ask("Would you like to fix it (Yes/No/Abort) ? ");
-            switch (answer == null ? "a" : answer.strip().toLowerCase(Locale.ROOT)) {
-                case "y", "yes" -> {
-                    return true;
-                }
-                case "n", "no" -> {
-                    return false;
-                }
-                case "a", "abort" -> throw new CommandException("Recovery aborted.", 0);
-                default -> {
-                    // Ask again.
-                }
+            String word = answer == null ? "a" : answer.strip().toLowerCase(Locale.ROOT);
+            if (word.matches("a|abort")) {
+                throw new CommandException("Recovery aborted.", 0);
+            }
+            if (word.matches("y|yes|n|no")) {
+                return word.startsWith("y");
             }
         }
     }

@@ -11,6 +11,7 @@ import io.quorate.shell.format.DataText;
 import java.nio.charset.StandardCharsets;
 import java.text.DateFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -96,20 +97,15 @@ final class TxnText {
 
     private static String word(OpCode op) {
         return switch (op) {
-            case CREATE -> "create";
-            case CREATE2 -> "create2";
+            case CREATE, CREATE2, DELETE, CHECK, MULTI, RECONFIG, ERROR ->
+                op.name().toLowerCase(Locale.ROOT);
             case CREATE_CONTAINER -> "createContainer";
             case CREATE_TTL -> "createTTL";
-            case DELETE -> "delete";
             case DELETE_CONTAINER -> "deleteContainer";
             case SET_DATA -> "setData";
             case SET_ACL -> "setACL";
-            case CHECK -> "check";
-            case MULTI -> "multi";
-            case RECONFIG -> "reconfig";
             case CREATE_SESSION -> "createSession";
             case CLOSE_SESSION -> "closeSession";
-            case ERROR -> "error";
             default -> "unknown " + op.code();
         };
     }

@@ -1,25 +1,24 @@
 package io.quorate.toolkit;
 
 import io.quorate.subtree.ZnodePaths;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The znodes of a tree by their depth, and among those of one depth by their paths.
 record ZnodeLevels(List<List<SubtreeSizes>> all) {
     private static final Comparator<SubtreeSizes> BY_PATH = Comparator.comparing(SubtreeSizes::path);
 
     static ZnodeLevels of(SubtreeSizes root) {
-        List<List<SubtreeSizes>> all = new ArrayList<>();
-        List<SubtreeSizes> layer = List.of(root);
-        while (!layer.isEmpty()) {
-            all.add(layer);
-            layer = layer.stream()
-                    .flatMap(znode -> znode.children().stream())
-                    .sorted(BY_PATH)
-                    .toList();
-        }
-        return new ZnodeLevels(all);
+        return new ZnodeLevels(
+                Stream.iterate(List.of(root), level -> !level.isEmpty(), level -> children(level.stream()))
+                        .toList());
+    }
+
+    private static List<SubtreeSizes> children(Stream<SubtreeSizes> parents) {
+        return parents.flatMap(znode -> znode.children().stream())
+                .sorted(BY_PATH)
+                .toList();
     }
 
     /// Nothing at depths that this tree does not reach.
@@ -29,11 +28,8 @@ record ZnodeLevels(List<List<SubtreeSizes>> all) {
 
     /// The children of a znode; nothing if it is not there.
     List<SubtreeSizes> below(String path) {
-        return at(ZnodePaths.depth(path)).stream()
-                .filter(znode -> znode.path().equals(path))
-                .flatMap(znode -> znode.children().stream())
-                .sorted(BY_PATH)
-                .toList();
+        return children(
+                at(ZnodePaths.depth(path)).stream().filter(znode -> znode.path().equals(path)));
     }
 
     boolean has(String path) {

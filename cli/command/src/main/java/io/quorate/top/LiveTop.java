@@ -3,7 +3,6 @@ package io.quorate.top;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.TerminalWriter;
 import io.quorate.probe.Probe;
-import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -11,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jline.terminal.Size;
-import org.jspecify.annotations.Nullable;
 
 /// `quorate top` at a terminal. Keys and replies arrive in other threads; the one that runs this applies them and
 /// draws.
@@ -72,19 +71,8 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
     }
 
     @Override
-    public void asked(ServerAddress address, long nanos) throws InterruptedException {
-        events.put((screen, terminal) -> ensemble.server(address).asked(nanos));
-    }
-
-    @Override
-    public void replied(RunningServer server, long nanos) throws InterruptedException {
-        events.put((screen, terminal) -> ensemble.replied(server, nanos, now()));
-    }
-
-    @Override
-    public void replied(ServerAddress address, String word, @Nullable String text, long nanos)
-            throws InterruptedException {
-        events.put((screen, terminal) -> ensemble.server(address).replied(word, text, nanos));
+    public void update(Consumer<Ensemble> update) throws InterruptedException {
+        events.put((screen, terminal) -> update.accept(ensemble));
     }
 
     @Override

@@ -31,8 +31,8 @@ final class ObservedServer {
     private final Set<String> refused = new HashSet<>();
     private List<ClientConnection> clients = List.of();
     private long clientsNanos;
-    private @Nullable Map<String, List<String>> ephemerals;
-    private @Nullable Map<String, List<String>> watches;
+    /// By word, then by session.
+    private final Map<String, Map<String, List<String>>> sessionPaths = new HashMap<>();
     private @Nullable Reading before;
     private @Nullable Reading last;
     private @Nullable Long askedNanos;
@@ -86,7 +86,8 @@ final class ObservedServer {
     void replied(String word, @Nullable String text, long nanos) {
         if (text == null) {
             refused.add(word);
-            forget(word);
+            texts.remove(word);
+            sessionPaths.remove(word);
             return;
         }
         refused.remove(word);
@@ -95,17 +96,9 @@ final class ObservedServer {
                 clients = ClientConnection.in(text, clients, nanos - clientsNanos);
                 clientsNanos = nanos;
             }
-            case "dump" -> ephemerals = SessionPaths.inDump(text);
-            case "wchc" -> watches = SessionPaths.inWatches(text);
+            case "dump" -> sessionPaths.put(word, SessionPaths.inDump(text));
+            case "wchc" -> sessionPaths.put(word, SessionPaths.inWatches(text));
             default -> texts.put(word, text);
-        }
-    }
-
-    private void forget(String word) {
-        switch (word) {
-            case "dump" -> ephemerals = null;
-            case "wchc" -> watches = null;
-            default -> texts.remove(word);
         }
     }
 
@@ -226,15 +219,10 @@ final class ObservedServer {
         return clients;
     }
 
-    /// The ephemeral znodes of a session; null if the server does not report them.
+    /// The ephemeral znodes (`dump`) or watched paths (`wchc`) of a session; null if the server does not report them.
     @Nullable
-    List<String> ephemerals(String session) {
-        return ephemerals == null ? null : ephemerals.getOrDefault(session, List.of());
-    }
-
-    /// The paths that a session watches; null if the server does not report them.
-    @Nullable
-    List<String> watches(String session) {
-        return watches == null ? null : watches.getOrDefault(session, List.of());
+    List<String> paths(String word, String session) {
+        Map<String, List<String>> bySession = sessionPaths.get(word);
+        return bySession == null ? null : bySession.getOrDefault(session, List.of());
     }
 }

@@ -6,13 +6,15 @@ import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /// Asks servers periodically, each in its own thread, so that a slow one delays no other.
 final class ServerPoll implements AutoCloseable {
@@ -31,14 +33,9 @@ final class ServerPoll implements AutoCloseable {
     private final List<Poller> askers;
     private volatile PollPlan plan;
 
-    /// Receives replies, in the threads of the servers.
+    /// Hands an update from the thread of a server to the thread that owns the ensemble.
     interface Listener {
-        void asked(ServerAddress address, long nanos) throws InterruptedException;
-
-        void replied(RunningServer server, long nanos) throws InterruptedException;
-
-        /// @param text null if the word is not in the server's whitelist
-        void replied(ServerAddress address, String word, @Nullable String text, long nanos) throws InterruptedException;
+        void update(Consumer<Ensemble> update) throws InterruptedException;
     }
 
     ServerPoll(List<ServerAddress> addresses, Probe probe, PollPlan plan, Listener listener) {
@@ -112,14 +109,16 @@ final class ServerPoll implements AutoCloseable {
         }
 
         private boolean askState() throws InterruptedException {
-            listener.asked(address, startedNanos);
+            long askedNanos = startedNanos;
+            listener.update(ensemble -> ensemble.server(address).asked(askedNanos));
             RunningServer server = RunningServer.askBriefly(address, probe, TIMEOUT_MILLIS);
             isQuorate = server.isQuorate();
             if (server.isServing()) {
                 server = server.askAlso("mntr", probe, TIMEOUT_MILLIS);
             }
             long repliedNanos = System.nanoTime();
-            listener.replied(conditions.ask(server), repliedNanos);
+            RunningServer replies = conditions.ask(server);
+            listener.update(ensemble -> ensemble.replied(replies, repliedNanos, LocalTime.now(ZoneId.systemDefault())));
             return server.isServing();
         }
 
@@ -142,7 +141,8 @@ final class ServerPoll implements AutoCloseable {
             try {
                 String text = probe.ask(address, word, TIMEOUT_MILLIS);
                 boolean refused = FourLetterWord.isNotAllowed(text);
-                listener.replied(address, word, refused ? null : text, System.nanoTime());
+                long nanos = System.nanoTime();
+                listener.update(ensemble -> ensemble.server(address).replied(word, refused ? null : text, nanos));
                 if (refused && word.equals("cons")) {
                     // `stat` has fewer fields than `cons`, but is allowed more often.
                     askDetail("stat");

@@ -49,8 +49,8 @@ final class SessionRows {
                         Cell.of(client.perSecond(), "%,.1f"),
                         Cell.of(client.number("avglat"), "%.0f"),
                         Cell.count(client.number("maxlat")),
-                        size(server.ephemerals(session)),
-                        size(server.watches(session)),
+                        size(server.paths("dump", session)),
+                        size(server.paths("wchc", session)),
                         Cell.count(client.number("queued")),
                         Cell.count(client.number("recved")),
                         Cell.of(client.fields().getOrDefault("lop", "-")),
@@ -72,24 +72,17 @@ final class SessionRows {
 
     /// The ephemeral znodes and the watches of a session.
     static Table paths(List<ObservedServer> servers, String session) {
-        List<Row> rows = new ArrayList<>();
         // All servers know all ephemeral znodes, but each knows its own clients' watches only.
-        servers.stream()
-                .flatMap(server -> paths(server.ephemerals(session)))
-                .distinct()
-                .forEach(path -> rows.add(path(path, "ephemeral znode")));
-        servers.stream()
-                .flatMap(server -> paths(server.watches(session)))
-                .distinct()
-                .forEach(path -> rows.add(path(path, "watch")));
-        return new Table(PATHS, rows, refusals(servers));
+        Stream<Row> ephemerals = rows(servers, "dump", session, "ephemeral znode");
+        Stream<Row> watches = rows(servers, "wchc", session, "watch");
+        return new Table(PATHS, Stream.concat(ephemerals, watches).toList(), refusals(servers));
     }
 
-    private static Stream<String> paths(@Nullable List<String> paths) {
-        return paths == null ? Stream.of() : paths.stream();
-    }
-
-    private static Row path(String path, String what) {
-        return new Row(what + " " + path, List.of(Cell.of(path), Cell.of(what)));
+    private static Stream<Row> rows(List<ObservedServer> servers, String word, String session, String what) {
+        return servers.stream()
+                .flatMap(
+                        server -> Stream.ofNullable(server.paths(word, session)).flatMap(List::stream))
+                .distinct()
+                .map(path -> new Row(what + " " + path, List.of(Cell.of(path), Cell.of(what))));
     }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jline.utils.AttributedString;
-import org.jline.utils.AttributedStringBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The state of the screen: turns key presses into lines of text. It uses neither the terminal nor the clock.
@@ -49,9 +48,6 @@ final class TopScreen {
         this.delaySeconds = delaySeconds;
         this.colours = colours;
         this.unicode = unicode;
-        for (View each : View.values()) {
-            cursors.put(each, new TableCursor(each.sortedBy()));
-        }
     }
 
     boolean hasEnded() {
@@ -150,7 +146,7 @@ final class TopScreen {
     }
 
     private TableCursor cursor() {
-        return cursors.getOrDefault(view, new TableCursor(""));
+        return cursors.computeIfAbsent(view, shown -> new TableCursor(shown.sortedBy()));
     }
 
     private Table table(long nanos) {
@@ -198,13 +194,8 @@ final class TopScreen {
             lines.add(AttributedString.EMPTY);
         }
         List<AttributedString> all = new ArrayList<>(lines.subList(0, Math.clamp(height - 1, 0, lines.size())));
-        all.add(
-                prompt == null
-                        ? line(
-                                Tone.FAINT,
-                                HelpText.footer(view, !ensemble.conditions(now).isEmpty(), width),
-                                width)
-                        : line(Tone.TITLE, prompt.line(), width));
+        String keys = HelpText.footer(view, !ensemble.conditions(now).isEmpty(), width);
+        all.add(prompt == null ? line(Tone.FAINT, keys, width) : line(Tone.TITLE, prompt.line(), width));
         return all;
     }
 
@@ -281,8 +272,6 @@ final class TopScreen {
     }
 
     private AttributedString line(Tone tone, String text, int width) {
-        return new AttributedStringBuilder()
-                .styled(tone.style(colours), TruncatedText.end(PrintableText.of(text), width))
-                .toAttributedString();
+        return new AttributedString(TruncatedText.end(PrintableText.of(text), width), tone.style(colours));
     }
 }

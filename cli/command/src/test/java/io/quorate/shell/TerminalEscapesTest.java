@@ -69,7 +69,7 @@ final class TerminalEscapesTest extends AtApacheServer {
                     .map(Candidate::displ)
                     .allMatch(name -> name.startsWith("a\\u202eb"));
             shell.changeZnode(PATH);
-            assertThat(new OwnPrompt(shell, false).text()).doesNotContainPattern(HIDDEN);
+            assertThat(new PromptText(shell, false).text()).doesNotContainPattern(HIDDEN);
         }
     }
 }

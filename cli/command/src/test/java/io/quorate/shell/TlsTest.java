@@ -43,14 +43,9 @@ final class TlsTest {
                     directory.resolve(who + ".crt.pem"),
                     pem("CERTIFICATE", load(who).getCertificate(who).getEncoded()));
         }
-        Files.writeString(
-                directory.resolve("client.pem"),
-                pem(
-                                "PRIVATE KEY",
-                                load("client")
-                                        .getKey("client", PASSWORD.toCharArray())
-                                        .getEncoded())
-                        + Files.readString(directory.resolve("client.crt.pem")));
+        byte[] key = load("client").getKey("client", PASSWORD.toCharArray()).getEncoded();
+        String certificate = Files.readString(directory.resolve("client.crt.pem"));
+        Files.writeString(directory.resolve("client.pem"), pem("PRIVATE KEY", key) + certificate);
     }
 
     private static String pem(String label, byte[] content) {
@@ -120,6 +115,11 @@ final class TlsTest {
                 "version");
     }
 
+    private static String stores(String password, String trusted) {
+        return property("keyStore.location", file("client.p12")) + "\n" + property("keyStore.password", password) + "\n"
+                + property("trustStore.location", file(trusted));
+    }
+
     private static String property(String key, String value) {
         return "zookeeper.ssl." + key + "=" + value;
     }
@@ -131,12 +131,7 @@ final class TlsTest {
     @Test
     void bothSidesShowTheirCertificates() throws Exception {
         try (SSLServerSocket server = serve()) {
-            Outcome stores = connect(
-                    server.getLocalPort(),
-                    60_000,
-                    property("keyStore.location", file("client.p12")),
-                    property("keyStore.password", PASSWORD),
-                    property("trustStore.location", file("server.crt.pem")));
+            Outcome stores = connect(server.getLocalPort(), 60_000, stores(PASSWORD, "server.crt.pem"));
             assertThat(stores.err()).isEmpty();
             assertThat(stores.exitCode()).isZero();
             Path passwordFile = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
@@ -160,12 +155,7 @@ final class TlsTest {
             Outcome outcome;
             do {
                 timeoutMillis *= 2;
-                outcome = connect(
-                        server.getLocalPort(),
-                        timeoutMillis,
-                        property("keyStore.location", file("client.p12")),
-                        property("keyStore.password", PASSWORD),
-                        property("trustStore.location", file("client.crt.pem")));
+                outcome = connect(server.getLocalPort(), timeoutMillis, stores(PASSWORD, "client.crt.pem"));
             } while (!outcome.err().contains("PKIX path") && timeoutMillis < 30_000);
             assertThat(outcome.err()).contains("127.0.0.1:" + server.getLocalPort(), "PKIX path");
             assertThat(outcome.exitCode()).isEqualTo(1);
@@ -174,12 +164,7 @@ final class TlsTest {
 
     @Test
     void storeThatCannotBeOpenedIsNamed() throws Exception {
-        Outcome outcome = connect(
-                1,
-                3000,
-                property("keyStore.location", file("client.p12")),
-                property("keyStore.password", "wrong"),
-                property("trustStore.location", file("server.crt.pem")));
+        Outcome outcome = connect(1, 3000, stores("wrong", "server.crt.pem"));
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err()).contains("zookeeper.ssl.keyStore.location", "client.p12");
     }

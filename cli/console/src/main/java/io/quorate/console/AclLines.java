@@ -3,7 +3,6 @@ package io.quorate.console;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.admin.Fields;
 import io.quorate.model.Acl;
 import io.quorate.subtree.AclEntry;
 import java.io.IOException;
@@ -57,10 +56,10 @@ final class AclLines {
     static void checkNotHidden(String path, List<Acl> acl) throws HttpErrorException {
         if (AclEntry.hidesDigests(acl)) {
             throw new HttpErrorException(
-                    403,
-                    "HIDDEN_ACL",
-                    "The ACL of " + path + " is only shown to users who can change it. Sign in as one.",
-                    new Fields().with("path", path));
+                            403,
+                            "HIDDEN_ACL",
+                            "The ACL of " + path + " is only shown to users who can change it. Sign in as one.")
+                    .with("path", path);
         }
     }
 }

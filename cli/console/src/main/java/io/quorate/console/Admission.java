@@ -1,6 +1,5 @@
 package io.quorate.console;
 
-import io.quorate.admin.Fields;
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.DigestScheme;
 import io.quorate.auth.SaslScheme;
@@ -67,6 +66,6 @@ record Admission(ServerConfig config) {
     }
 
     private static HttpErrorException signIn(String sentence) {
-        return new HttpErrorException(403, "SIGN_IN", sentence, new Fields());
+        return new HttpErrorException(403, "SIGN_IN", sentence);
     }
 }

@@ -99,8 +99,8 @@ record ChildrenPages(Client client) {
             throws InterruptedException, HttpErrorException {
         // The message of the server names the path of the part.
         return Calls.awaitUnless(Failure.NO_NODE, client.getChildrenBehind(path, after))
-                .orElseThrow(() -> new HttpErrorException(
-                        404, Failure.NO_NODE.name(), path + " does not exist.", new Fields().with("path", path)));
+                .orElseThrow(() -> new HttpErrorException(404, Failure.NO_NODE.name(), path + " does not exist.")
+                        .with("path", path));
     }
 
     private List<Child> children(String path, List<String> names) throws InterruptedException {

@@ -1,26 +1,30 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
+import org.jspecify.annotations.Nullable;
 
 /// A request fails with this HTTP status and message.
 final class HttpErrorException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final int status;
-    private final String failure;
-    private final transient Fields values;
+    private final transient Fields fields;
 
     HttpErrorException(int status, String sentence) {
-        this(status, "", sentence, new Fields());
+        this(status, "", sentence);
     }
 
     /// @param failure a name by which the pages recognise and translate this error
-    /// @param values the values in the sentence
-    HttpErrorException(int status, String failure, String sentence, Fields values) {
+    HttpErrorException(int status, String failure, String sentence) {
         super(sentence);
         this.status = status;
-        this.failure = failure;
-        this.values = values;
+        this.fields = new Fields().with("error", sentence).with("failure", failure);
+    }
+
+    /// Adds a value of the sentence, for its translation.
+    HttpErrorException with(String name, @Nullable Object value) {
+        fields.with(name, value);
+        return this;
     }
 
     int status() {
@@ -28,6 +32,6 @@ final class HttpErrorException extends Exception {
     }
 
     Fields fields() {
-        return new Fields().with("error", getMessage()).with("failure", failure).with(values.values());
+        return fields;
     }
 }

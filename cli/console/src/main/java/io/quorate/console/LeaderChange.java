@@ -54,10 +54,7 @@ record LeaderChange(LiveServerStats stats, AuthSettings auth, VisitorSessions vi
     }
 
     private static HttpErrorException notChanged(int status, String reason) {
-        return new HttpErrorException(
-                status,
-                "LEADER_NOT_CHANGED",
-                "Cannot change the leader: " + reason + ".",
-                new Fields().with("reason", reason));
+        return new HttpErrorException(status, "LEADER_NOT_CHANGED", "Cannot change the leader: " + reason + ".")
+                .with("reason", reason);
     }
 }

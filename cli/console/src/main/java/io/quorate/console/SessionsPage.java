@@ -76,21 +76,15 @@ record SessionsPage(ServerStats stats) {
     }
 
     private static Comparator<Row> order(String sort) {
-        Comparator<Row> byId = Comparator.comparing(Row::id, Comparator.comparingLong(SessionId::value));
-        return switch (sort) {
-            case "client" -> Comparator.comparing(Row::address).thenComparing(byId);
-            case "requests" ->
-                Comparator.comparingLong(Row::requests).reversed().thenComparing(byId);
+        Comparator<Row> first = switch (sort) {
+            case "client" -> Comparator.comparing(Row::address);
+            case "requests" -> Comparator.comparingLong(row -> -row.requests());
             case "ephemerals" ->
-                Comparator.comparingInt((Row row) -> row.ephemerals().size())
-                        .reversed()
-                        .thenComparing(byId);
-            case "watches" ->
-                Comparator.comparingInt((Row row) -> row.watches().size())
-                        .reversed()
-                        .thenComparing(byId);
-            default -> byId;
+                Comparator.comparingInt(row -> -row.ephemerals().size());
+            case "watches" -> Comparator.comparingInt(row -> -row.watches().size());
+            default -> Comparator.comparingInt(ignored -> 0);
         };
+        return first.thenComparingLong(row -> row.id().value());
     }
 
     private List<Row> rows(SessionsAndWatches survey) {

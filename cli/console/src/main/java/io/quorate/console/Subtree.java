@@ -1,6 +1,5 @@
 package io.quorate.console;
 
-import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeWalk;
@@ -51,11 +50,13 @@ record Subtree(Client client, String top, SubtreeBudget budget) {
     private void checkCount(int below) throws HttpErrorException {
         if (below >= SubtreeBudget.MAX_ZNODES) {
             throw new HttpErrorException(
-                    413,
-                    "TOO_MANY",
-                    top + " has " + below + " znodes below it; the console handles up to " + SubtreeBudget.MAX_ZNODES
-                            + " in one request. Use quorate shell.",
-                    new Fields().with("path", top).with("count", below).with("limit", SubtreeBudget.MAX_ZNODES));
+                            413,
+                            "TOO_MANY",
+                            top + " has " + below + " znodes below it; the console handles up to "
+                                    + SubtreeBudget.MAX_ZNODES + " in one request. Use quorate shell.")
+                    .with("path", top)
+                    .with("count", below)
+                    .with("limit", SubtreeBudget.MAX_ZNODES);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.console;
 
-import io.quorate.admin.Fields;
 import io.quorate.model.Acl;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +30,11 @@ final class SubtreeBudget {
     /// For reading `top` and the znodes below it.
     static SubtreeBudget of(String top) {
         return new SubtreeBudget(() -> new HttpErrorException(
-                413,
-                "TOO_LARGE",
-                top + " and the znodes below it have more than " + MAX_BYTES + " bytes. Use quorate shell.",
-                new Fields().with("path", top).with("limit", MAX_BYTES)));
+                        413,
+                        "TOO_LARGE",
+                        top + " and the znodes below it have more than " + MAX_BYTES + " bytes. Use quorate shell.")
+                .with("path", top)
+                .with("limit", MAX_BYTES));
     }
 
     void add(long moreBytes) throws HttpErrorException {

@@ -16,7 +16,7 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
     /// Rejects the root and system znodes up front: the server would reject them only after most znodes are deleted.
     Fields delete(String top) throws InterruptedException, HttpErrorException {
         if (top.equals("/") || ZnodePaths.isSystem(top)) {
-            throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.", new Fields().with("path", top));
+            throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.").with("path", top);
         }
         List<String> paths = new Subtree(client, top).paths();
         List<Request> requests = new ArrayList<>();
@@ -36,11 +36,11 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         List<Request> requests = ZnodeCopy.moveRequests(copies, from, to);
         if (requests.stream().mapToLong(MultiPipeline::sizeBytes).sum() > maxRequestBytes) {
             throw new HttpErrorException(
-                    413,
-                    "TOO_LARGE_TO_MOVE",
-                    from + " and the znodes below it are too large to be moved at once. Copy them, then delete " + from
-                            + ".",
-                    new Fields().with("path", from));
+                            413,
+                            "TOO_LARGE_TO_MOVE",
+                            from + " and the znodes below it are too large to be moved at once. Copy them, then delete "
+                                    + from + ".")
+                    .with("path", from);
         }
         List<Response.Result> unused = Client.await(client.multi(requests));
         return new Fields().with("path", to).with("count", copies.size());
@@ -48,11 +48,9 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
 
     private List<ZnodeCopy> copies(String from, String to) throws InterruptedException, HttpErrorException {
         if (ZnodePaths.isWithin(to, from)) {
-            throw new HttpErrorException(
-                    400,
-                    "INTO_ITSELF",
-                    to + " is " + from + " itself or below it.",
-                    new Fields().with("path", from).with("to", to));
+            throw new HttpErrorException(400, "INTO_ITSELF", to + " is " + from + " itself or below it.")
+                    .with("path", from)
+                    .with("to", to);
         }
         Subtree subtree = new Subtree(client, from);
         List<ZnodeCopy> copies = subtree.copies();
@@ -60,11 +58,8 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
             // For the request that creates it.
             subtree.budget().addPath(ZnodePaths.moved(copy.path(), from, to));
             if (copy.isEphemeral()) {
-                throw new HttpErrorException(
-                        400,
-                        "EPHEMERAL",
-                        copy.path() + " is ephemeral and cannot be copied.",
-                        new Fields().with("path", copy.path()));
+                throw new HttpErrorException(400, "EPHEMERAL", copy.path() + " is ephemeral and cannot be copied.")
+                        .with("path", copy.path());
             }
         }
         return copies;
@@ -91,13 +86,10 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
             throw cause;
         }
         return new HttpErrorException(
-                502,
-                "PARTLY",
-                "Only " + done + " of " + total + " znodes are done: " + cause.getMessage(),
-                new Fields()
-                        .with("path", path)
-                        .with("count", done)
-                        .with("total", total)
-                        .with("reason", cause.getMessage()));
+                        502, "PARTLY", "Only " + done + " of " + total + " znodes are done: " + cause.getMessage())
+                .with("path", path)
+                .with("count", done)
+                .with("total", total)
+                .with("reason", cause.getMessage());
     }
 }

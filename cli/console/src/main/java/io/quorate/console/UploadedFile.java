@@ -57,11 +57,12 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
 
     private static HttpErrorException tooLarge(long limit, String unit) {
         return new HttpErrorException(
-                413,
-                "FILE_TOO_LARGE",
-                "Nothing was imported: the file has more than " + limit + " " + unit
-                        + ". Use quorate shell import FILE, which has no such limit.",
-                new Fields().with("limit", limit).with("unit", unit));
+                        413,
+                        "FILE_TOO_LARGE",
+                        "Nothing was imported: the file has more than " + limit + " " + unit
+                                + ". Use quorate shell import FILE, which has no such limit.")
+                .with("limit", limit)
+                .with("unit", unit);
     }
 
     Fields summary() {

@@ -1,6 +1,5 @@
 package io.quorate.console;
 
-import io.quorate.admin.Fields;
 import io.quorate.auth.AuthSettings;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
@@ -123,12 +122,10 @@ final class VisitorSessions implements AutoCloseable {
             }
         }
         if (state == ConnectionState.AUTH_FAILED) {
-            throw new HttpErrorException(
-                    403, "WRONG_PASSWORD", "The server has no SASL user with this password.", new Fields());
+            throw new HttpErrorException(403, "WRONG_PASSWORD", "The server has no SASL user with this password.");
         }
         if (!state.isConnected()) {
-            throw new HttpErrorException(
-                    503, "NO_QUORUM", "This server opens no sessions at present. Try again.", new Fields());
+            throw new HttpErrorException(503, "NO_QUORUM", "This server opens no sessions at present. Try again.");
         }
         return client;
     }

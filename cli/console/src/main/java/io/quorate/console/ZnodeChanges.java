@@ -77,10 +77,8 @@ record ZnodeChanges(Visitor visitor) {
             throws InterruptedException, HttpErrorException {
         if (!sure && locksOut(acl)) {
             throw new HttpErrorException(
-                    409,
-                    "LOCKS_OUT",
-                    "With this ACL you could no longer read " + path + " and change its ACL.",
-                    new Fields().with("path", path));
+                            409, "LOCKS_OUT", "With this ACL you could no longer read " + path + " and change its ACL.")
+                    .with("path", path);
         }
         // Listed first: afterwards the visitor may have lost the permission.
         List<String> paths = below ? protectable(path) : List.of(path);

@@ -28,6 +28,9 @@ final class ZnodeRoutes implements AutoCloseable {
     /// Requests that change nothing, although they have a body.
     private static final Set<String> READS = Set.of("POST poll", "POST digest");
 
+    /// Names of the routes that need a session of the visitor.
+    private static final Set<String> IN_SESSION = Set.of(
+            "children", "znode", "poll", "below", "history", "acl", "copy", "move", "subtree", "inspect", "import");
     /// Requests that hold a subtree in memory, beside an export and a change of the ACLs below a znode.
     private static final Set<String> SUBTREES =
             Set.of("DELETE subtree", "POST copy", "POST move", "POST import", "POST inspect");
@@ -66,36 +69,22 @@ final class ZnodeRoutes implements AutoCloseable {
             throw new HttpErrorException(400, "The parameter path is missing.");
         }
         String path = parameters.getOrDefault("path", "/");
-        if (route.equals("POST digest")) {
-            return digest(body(request));
-        }
-        if (route.equals("GET settings")) {
-            return new Fields()
-                    .with("changes", config.admin().changes())
-                    .with("ttls", config.znodes().writes().extendedTypes())
-                    .with("limit", mostDataBytes());
-        }
-        if (route.equals("GET watchers")) {
-            return ZnodePages.watchers(stats, path);
-        }
-        return switch (name) {
-            case "children",
-                    "znode",
-                    "poll",
-                    "below",
-                    "history",
-                    "acl",
-                    "copy",
-                    "move",
-                    "subtree",
-                    "inspect",
-                    "import" -> {
-                Visitor visitor = visitor(request);
+        return switch (route) {
+            case "POST digest" -> digest(body(request));
+            case "GET settings" ->
+                new Fields()
+                        .with("changes", config.admin().changes())
+                        .with("ttls", config.znodes().writes().extendedTypes())
+                        .with("limit", mostDataBytes());
+            case "GET watchers" -> ZnodePages.watchers(stats, path);
+            default -> {
+                if (!IN_SESSION.contains(name)) {
+                    yield null;
+                }
                 yield request.method().equals("GET")
-                        ? read(name, visitor, path, parameters)
-                        : writeInTurn(route, visitor, path, request);
+                        ? read(name, visitor(request), path, parameters)
+                        : writeInTurn(route, visitor(request), path, request);
             }
-            default -> null;
         };
     }
 
@@ -144,7 +133,7 @@ final class ZnodeRoutes implements AutoCloseable {
     private void awaitTurn() throws InterruptedException, HttpErrorException {
         if (!turn.tryAcquire(TURN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             String sentence = "The console is busy with another import, export, copy or deletion. Try again later.";
-            throw new HttpErrorException(503, "BUSY", sentence, new Fields());
+            throw new HttpErrorException(503, "BUSY", sentence);
         }
     }
 
@@ -232,10 +221,7 @@ final class ZnodeRoutes implements AutoCloseable {
         // While the server holds its clients, the visitor's requests wait like theirs.
         if (!status.serving() && !status.readOnly() && !status.holding()) {
             throw new HttpErrorException(
-                    503,
-                    "NO_QUORUM",
-                    "This server has no contact with a quorum, so it serves no znodes.",
-                    new Fields());
+                    503, "NO_QUORUM", "This server has no contact with a quorum, so it serves no znodes.");
         }
         return sessions.visitor(request, config.auth());
     }
@@ -249,10 +235,10 @@ final class ZnodeRoutes implements AutoCloseable {
         byte[] body = request.body().readNBytes(most + 1);
         if (body.length > most) {
             throw new HttpErrorException(
-                    413,
-                    "DATA_TOO_LARGE",
-                    "The data are too large for a znode; the limit is " + most + " bytes (jute.maxbuffer).",
-                    new Fields().with("limit", most));
+                            413,
+                            "DATA_TOO_LARGE",
+                            "The data are too large for a znode; the limit is " + most + " bytes (jute.maxbuffer).")
+                    .with("limit", most);
         }
         return body;
     }

@@ -66,7 +66,7 @@ final class AclCommands {
     }
 
     private static void getAcl(Arguments arguments, ShellSession shell) throws InterruptedException {
-        Failures.forEachPath(arguments, 0, shell, path -> {
+        Failures.forEachPath(arguments, shell, path -> {
             Response.AclAndStat found = shell.await(shell.client().getAcl(path));
             if (shell.printsJson()) {
                 shell.say(json -> json.text("path", path).acl(found.acl()).stat(found.stat()));

@@ -9,72 +9,64 @@ import io.quorate.shell.session.LineSplitter;
 import io.quorate.shell.session.NearestName;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All commands of the shell: finds them, runs them and lists how they are used.
 public final class Commands {
-    private static final List<Command> OF_ZOOKEEPER = sorted(Stream.of(
-                    ReadCommands.all(),
-                    ListCommands.all(),
-                    RemoveCommands.all(),
-                    TreeCommands.all(),
-                    CopyCommands.all(),
-                    FileCommands.all(),
-                    EditCommand.all(),
-                    DifferenceCommands.all(),
-                    WriteCommands.all(),
-                    AclCommands.all(),
-                    WatchCommands.all(),
-                    QuotaCommands.all(),
-                    EnsembleCommands.all(),
-                    SessionCommands.all())
-            .flatMap(List::stream));
+    private static final Map<String, Command> OF_ZOOKEEPER = byName(Stream.of(
+            ReadCommands.all(),
+            ListCommands.all(),
+            RemoveCommands.all(),
+            TreeCommands.all(),
+            CopyCommands.all(),
+            FileCommands.all(),
+            EditCommand.all(),
+            DifferenceCommands.all(),
+            WriteCommands.all(),
+            AclCommands.all(),
+            WatchCommands.all(),
+            QuotaCommands.all(),
+            EnsembleCommands.all(),
+            SessionCommands.all()));
 
-    /// Commands that only `quorate shell` has, or that have more options there. The latter share their action with
+    /// Adds commands that only `quorate shell` has, or that have more options there. The latter share their action with
     /// the command of `zkCli.sh`.
-    private static final List<Command> OWN = Stream.of(
-                    ReadCommands.own(),
-                    ListCommands.own(),
-                    WriteCommands.own(),
-                    RemoveCommands.own(),
-                    TransactionCommand.all(),
-                    AclCommands.own(),
-                    OwnerCommand.all(),
-                    ZnodeCommands.all())
-            .flatMap(List::stream)
-            .toList();
-
-    private static final List<Command> OF_QUORATE =
-            sorted(Stream.concat(OWN.stream(), OF_ZOOKEEPER.stream().filter(Commands::isNotReplaced)));
+    private static final Map<String, Command> OF_QUORATE = byName(Stream.of(
+            OF_ZOOKEEPER.values(),
+            ReadCommands.own(),
+            ListCommands.own(),
+            WriteCommands.own(),
+            RemoveCommands.own(),
+            TransactionCommand.all(),
+            AclCommands.own(),
+            OwnerCommand.all(),
+            ZnodeCommands.all()));
 
     private Commands() {}
 
-    private static List<Command> sorted(Stream<Command> commands) {
-        return commands.sorted(Comparator.comparing(Command::name)).toList();
-    }
-
-    private static boolean isNotReplaced(Command command) {
-        return OWN.stream().noneMatch(own -> own.name().equals(command.name()));
+    /// A command replaces an earlier one of the same name.
+    private static Map<String, Command> byName(Stream<Collection<Command>> groups) {
+        Map<String, Command> commands = new TreeMap<>();
+        groups.flatMap(Collection::stream).forEach(command -> commands.put(command.name(), command));
+        return commands;
     }
 
     /// Sorted by name.
     public static List<Command> all(ShellStyle style) {
-        return switch (style) {
-            case ZOOKEEPER -> OF_ZOOKEEPER;
-            case QUORATE -> OF_QUORATE;
-        };
+        return List.copyOf(of(style).values());
+    }
+
+    private static Map<String, Command> of(ShellStyle style) {
+        return style == ShellStyle.QUORATE ? OF_QUORATE : OF_ZOOKEEPER;
     }
 
     public static @Nullable Command find(String name, ShellStyle style) {
-        for (Command command : all(style)) {
-            if (command.name().equals(name)) {
-                return command;
-            }
-        }
-        return null;
+        return of(style).get(name);
     }
 
     /// Runs a command as typed at the prompt.
@@ -122,7 +114,7 @@ public final class Commands {
     }
 
     static CommandException unknown(String name) {
-        List<String> names = OF_QUORATE.stream().map(Command::name).toList();
+        Collection<String> names = OF_QUORATE.keySet();
         return new CommandException(
                 "Unknown command " + name + "." + NearestName.question(name, names) + " `help` lists all commands.",
                 ExitCode.UNKNOWN_COMMAND);
@@ -144,7 +136,7 @@ public final class Commands {
     static String usages() {
         StringBuilder usages =
                 new StringBuilder("ZooKeeper -server host:port -client-configuration properties-file cmd args");
-        for (Command command : OF_ZOOKEEPER) {
+        for (Command command : OF_ZOOKEEPER.values()) {
             usages.append(System.lineSeparator()).append('\t').append(command.usage());
         }
         return usages.toString();

@@ -5,7 +5,6 @@ import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
-import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.format.StatText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -59,27 +58,28 @@ public final class EnsembleCommands {
         Client client = shell.client().unrooted();
         Response.Data found = shell.await(client.getData(CONFIG, arguments.has("w")));
         String text = DataText.text(found.data());
-        if (shell.printsJson()) {
-            shell.say(json -> configuration(text, json).stat(found.stat()));
-            return;
-        }
-        if (text.isBlank() && !shell.isZkCli()) {
+        if (text.isBlank() && !shell.isZkCli() && !shell.printsJson()) {
             new Output(shell).note("This is a single server, not an ensemble.");
             return;
         }
-        shell.out().println(arguments.has("c") ? forClients(text) : text);
-        if (arguments.has("s")) {
-            shell.out().println(StatText.of(found.stat()));
-        }
+        print(found, arguments.has("c") ? forClients(text) : text, arguments, shell);
     }
 
-    private static JsonLine configuration(String text, JsonLine json) throws IOException {
-        return json.list(
-                        "servers",
-                        text.lines()
-                                .filter(line -> !line.startsWith("version="))
-                                .toList())
-                .text("version", version(text));
+    /// @param text what is printed unless the shell prints JSON
+    private static void print(Response.Data found, String text, Arguments arguments, ShellSession shell) {
+        if (shell.printsJson()) {
+            String config = DataText.text(found.data());
+            List<String> servers =
+                    config.lines().filter(line -> !line.startsWith("version=")).toList();
+            shell.say(json -> json.list("servers", servers)
+                    .text("version", version(config))
+                    .stat(found.stat()));
+            return;
+        }
+        shell.out().println(text);
+        if (arguments.has("s")) {
+            shell.out().println(StatText.forZkCli(found.stat()));
+        }
     }
 
     /// The version and the client address of each server. As in ZooKeeper, ports for TLS clients are not among them.
@@ -112,15 +112,7 @@ public final class EnsembleCommands {
         }
         Response.Data made = shell.await(shell.client().reconfig(joining, leaving, members, hex(version)));
         String committed = DataText.text(made.data());
-        if (shell.printsJson()) {
-            shell.say(json -> configuration(committed, json).stat(made.stat()));
-            return;
-        }
-        shell.out().println("Committed new configuration:");
-        shell.out().println(committed);
-        if (arguments.has("s")) {
-            shell.out().println(StatText.of(made.stat()));
-        }
+        print(made, "Committed new configuration:" + System.lineSeparator() + committed, arguments, shell);
     }
 
     private static @Nullable String lower(@Nullable String text) {

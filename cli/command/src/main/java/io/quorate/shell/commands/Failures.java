@@ -36,15 +36,14 @@ final class Failures {
         }
     }
 
-    /// Runs an action for each word from `first`. After a failure it continues with the next path.
-    static void forEachPath(Arguments arguments, int first, ShellSession shell, PathAction action)
-            throws InterruptedException {
-        if (arguments.count() == first + 1) {
-            action.run(arguments.path(first));
+    /// Runs an action for each word. After a failure it continues with the next path.
+    static void forEachPath(Arguments arguments, ShellSession shell, PathAction action) throws InterruptedException {
+        if (arguments.count() == 1) {
+            action.run(arguments.path(0));
             return;
         }
         int code = ExitCode.OK;
-        for (int i = first; i < arguments.count(); i++) {
+        for (int i = 0; i < arguments.count(); i++) {
             try {
                 action.run(arguments.path(i));
             } catch (CommandException e) {
@@ -70,12 +69,8 @@ final class Failures {
     /// @return the exit code
     static int print(RequestException e, ShellSession shell) {
         Failure failure = e.failure();
-        boolean advises = !shell.isZkCli();
-        print(
-                failure == null ? "ERROR_" + e.code() : failure.name(),
-                e.path(),
-                advises ? FailureAdvice.of(e) : FailureText.of(e),
-                shell);
+        String message = shell.isZkCli() ? FailureText.of(e) : FailureAdvice.of(e);
+        print(failure == null ? "ERROR_" + e.code() : failure.name(), e.path(), message, shell);
         return ExitCode.FAILED;
     }
 

@@ -50,7 +50,7 @@ final class ListCommands {
             list(arguments.pathOrCurrent(0), arguments, shell);
             return;
         }
-        Failures.forEachPath(arguments, 0, shell, path -> {
+        Failures.forEachPath(arguments, shell, path -> {
             if (arguments.count() > 1 && !shell.printsJson() && !arguments.has("R")) {
                 new Output(shell).line(path + ":");
             }
@@ -103,7 +103,7 @@ final class ListCommands {
             if (arguments.has("l")) {
                 row(path, found, shell);
             } else {
-                output.result(path, json -> json.text("path", path));
+                output.path(path);
             }
         }
         Failures.report(omissions);
@@ -170,7 +170,7 @@ final class ListCommands {
             return new SubtreeWalk(shell.client(), top, deepest, omissions);
         } catch (RequestException e) {
             if (e.is(Failure.NO_AUTH)) {
-                new Output(shell).result(top, json -> json.text("path", top));
+                new Output(shell).path(top);
             }
             throw e;
         }
@@ -180,13 +180,13 @@ final class ListCommands {
     private static void listAllForZkCli(String top, ShellSession shell) throws InterruptedException {
         Client client = shell.client();
         Output output = new Output(shell);
-        output.result(top, json -> json.text("path", top));
+        output.path(top);
         Deque<String> open = new ArrayDeque<>(List.of(top));
         while (!open.isEmpty()) {
             String parent = open.pop();
             try {
                 List<String> children = children(parent, client, shell);
-                children.forEach(path -> output.result(path, json -> json.text("path", path)));
+                children.forEach(output::path);
                 children.reversed().forEach(open::push);
             } catch (RequestException e) {
                 if (parent.equals(top) || !e.is(Failure.NO_NODE)) {

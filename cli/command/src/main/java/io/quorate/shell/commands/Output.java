@@ -6,7 +6,6 @@ import io.quorate.model.Stat;
 import io.quorate.shell.format.AclText;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.JsonLine;
-import io.quorate.shell.format.StatTable;
 import io.quorate.shell.format.StatText;
 import io.quorate.shell.session.ShellSession;
 import java.util.List;
@@ -26,11 +25,15 @@ record Output(ShellSession shell) {
         }
     }
 
+    void path(String path) {
+        result(path, json -> json.text("path", path));
+    }
+
     void stat(String path, Stat stat) {
         if (shell.isZkCli()) {
-            shell.out().println(StatText.of(stat));
+            shell.out().println(StatText.forZkCli(stat));
         } else if (!shell.printsJson()) {
-            line(StatTable.of(path, stat, System.currentTimeMillis()));
+            line(StatText.of(path, stat, System.currentTimeMillis()));
         }
     }
 
@@ -67,9 +70,9 @@ record Output(ShellSession shell) {
     }
 
     /// The success of a command that prints nothing else.
-    void silent(JsonLine.Content json) {
+    void silent(String path) {
         if (shell.printsJson()) {
-            shell.say(json);
+            path(path);
         }
     }
 

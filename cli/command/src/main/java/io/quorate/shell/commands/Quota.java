@@ -6,12 +6,10 @@ import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.model.Acl;
 import io.quorate.model.ZnodePath;
-import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Parents;
 import io.quorate.subtree.SubtreeWalk;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The quota of one znode. It is stored in two system znodes: clients write the limits, servers the usage.
@@ -165,9 +163,8 @@ final class Quota {
         if (shell.await(client.exists(limits(rooted), false)).isEmpty()) {
             return false;
         }
-        for (String node : List.of(limits(rooted), ROOT + rooted + USAGE)) {
-            deleteIfThere(node);
-        }
+        deleteIfThere(limits(rooted));
+        deleteIfThere(ROOT + rooted + USAGE);
         for (String node = ROOT + rooted; node.length() > ROOT.length(); node = ZnodePath.parent(node)) {
             if (!deleteIfThere(node)) {
                 break;
@@ -194,8 +191,7 @@ final class Quota {
 
     private @Nullable QuotaLimits read(String node) throws InterruptedException {
         try {
-            return QuotaLimits.parse(
-                    DataText.text(shell.await(client.getData(node, false)).data()));
+            return QuotaLimits.parse(shell.await(client.getData(node, false)).data());
         } catch (RequestException e) {
             if (e.is(Failure.NO_NODE)) {
                 return null;

@@ -57,7 +57,7 @@ final class QuotaCommands {
             throw new CommandException("the bytes quota must be greater than or equal to zero");
         }
         new Quota(path, shell).set(flag, value);
-        new Output(shell).silent(json -> json.text("path", path));
+        new Output(shell).silent(path);
     }
 
     private static void listQuota(Arguments arguments, ShellSession shell) throws InterruptedException {

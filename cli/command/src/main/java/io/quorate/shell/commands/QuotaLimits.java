@@ -1,7 +1,7 @@
 package io.quorate.shell.commands;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.quorate.tree.QuotaText;
+import org.jspecify.annotations.Nullable;
 
 /// The limits of a quota for a subtree; -1: no limit. Servers log a warning above a soft limit and reject writes
 /// above a hard one. The usage of a quota has the same form.
@@ -10,27 +10,11 @@ record QuotaLimits(long count, long bytes, long hardCount, long hardBytes) {
     static final QuotaLimits UNLIMITED = new QuotaLimits(NONE, NONE, NONE, NONE);
 
     /// Parses the text of servers and tools. Missing and invalid values mean no limit.
-    static QuotaLimits parse(String text) {
-        Map<String, Long> values = new HashMap<>();
-        for (String part : text.split("[,;]+", 0)) {
-            String[] pair = part.split("=", 0);
-            if (pair.length > 1) {
-                values.put(pair[0], number(pair[1]));
-            }
-        }
-        return new QuotaLimits(
-                values.getOrDefault("count", NONE),
-                values.getOrDefault("bytes", NONE),
-                values.getOrDefault("countHardLimit", NONE),
-                values.getOrDefault("byteHardLimit", NONE));
-    }
-
-    private static long number(String text) {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException ignored) {
-            return NONE;
-        }
+    static QuotaLimits parse(byte @Nullable [] data) {
+        QuotaText text = QuotaText.parse(data);
+        return text == null
+                ? UNLIMITED
+                : new QuotaLimits(text.count(), text.bytes(), text.countHardLimit(), text.byteHardLimit());
     }
 
     /// Because of the `=` before the semicolon, servers before 3.7 read the first two values only.

@@ -64,7 +64,7 @@ final class ReadCommands {
                         .does(
                                 "write the data of znodes exactly as stored, one after another",
                                 (arguments, shell) ->
-                                        Failures.forEachPath(arguments, 0, shell, path -> cat(path, arguments, shell))),
+                                        Failures.forEachPath(arguments, shell, path -> cat(path, arguments, shell))),
                 Command.named("stat", "[-w] path...")
                         .flag("w", "leave a watch")
                         .examples("stat /app")
@@ -73,7 +73,7 @@ final class ReadCommands {
 
     private static void get(Arguments arguments, ShellSession shell) throws InterruptedException {
         boolean titled = arguments.has("R") || arguments.count() > 1;
-        Failures.forEachPath(arguments, 0, shell, path -> {
+        Failures.forEachPath(arguments, shell, path -> {
             if (arguments.has("R")) {
                 getAll(path, arguments, shell);
                 return;
@@ -145,7 +145,7 @@ final class ReadCommands {
     }
 
     private static void stat(Arguments arguments, ShellSession shell) throws InterruptedException {
-        Failures.forEachPath(arguments, 0, shell, path -> {
+        Failures.forEachPath(arguments, shell, path -> {
             Optional<Stat> stat = shell.await(shell.client().exists(path, arguments.has("w")));
             if (stat.isEmpty()) {
                 // Fails with the error for a missing znode.

@@ -50,7 +50,7 @@ final class RemoveCommands {
                         .does(
                                 "delete znodes and all below them, without a question",
                                 (arguments, shell) -> Failures.forEachPath(
-                                        arguments, 0, shell, path -> removeAll(path, batch(arguments, shell), shell))));
+                                        arguments, shell, path -> removeAll(path, batch(arguments, shell), shell))));
     }
 
     private static int batch(Arguments arguments, ShellSession shell) {
@@ -68,7 +68,7 @@ final class RemoveCommands {
         if (arguments.has("v") && (arguments.count() > 1 || arguments.has("r"))) {
             throw arguments.wrong("-v applies to a single znode.");
         }
-        Failures.forEachPath(arguments, 0, shell, path -> {
+        Failures.forEachPath(arguments, shell, path -> {
             try {
                 if (!arguments.has("r")) {
                     removeOne(path, arguments.version(), shell);

@@ -62,7 +62,7 @@ final class TreeCommands {
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             String path = found.path();
             if (found.depth() == 0 || shell.printsJson()) {
-                output.result(path, json -> json.text("path", path));
+                output.path(path);
                 continue;
             }
             indent.setLength((found.depth() - 1) * 4);
@@ -135,7 +135,7 @@ final class TreeCommands {
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             String path = found.path();
             if (found.depth() > 0 && wanted.matcher(ZnodePath.name(path)).matches()) {
-                output.result(path, json -> json.text("path", path));
+                output.path(path);
             }
         }
         Failures.report(omissions);

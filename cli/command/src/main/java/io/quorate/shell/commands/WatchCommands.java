@@ -64,7 +64,7 @@ final class WatchCommands {
             default -> throw arguments.wrong("Unknown mode: " + mode);
         };
         shell.await(shell.client().addWatch(arguments.path(0), watch));
-        new Output(shell).silent(json -> json.text("path", arguments.path(0)));
+        new Output(shell).silent(arguments.path(0));
     }
 
     private static void watch(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -153,7 +153,7 @@ final class WatchCommands {
             kind = WatchKind.PERSISTENT_RECURSIVE;
         }
         shell.await(shell.client().removeWatches(arguments.path(0), kind, arguments.has("l")));
-        new Output(shell).silent(json -> json.text("path", arguments.path(0)));
+        new Output(shell).silent(arguments.path(0));
     }
 
     private static void printWatches(Arguments arguments, ShellSession shell) {

@@ -64,7 +64,7 @@ final class WriteCommands {
                         .does(
                                 "create empty znodes; write existing ones unchanged, which fires their watches",
                                 (arguments, shell) ->
-                                        Failures.forEachPath(arguments, 0, shell, path -> touch(path, shell))),
+                                        Failures.forEachPath(arguments, shell, path -> touch(path, shell))),
                 Command.named("set", "[-p] [-v version] [-f file] [-b] [-s] path [data]")
                         .words(1, Command.ANY)
                         .flag("p", "create the znode and its parents if they are missing")

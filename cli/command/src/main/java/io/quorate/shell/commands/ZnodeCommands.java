@@ -16,10 +16,10 @@ final class ZnodeCommands {
                 Command.named("cd", "[path]")
                         .examples("cd /app", "cd ..", "cd")
                         .does("change the current znode", ZnodeCommands::changeZnode),
-                Command.named("pwd", "").does("show the current znode", (ignored, shell) -> {
-                    String path = String.valueOf(shell.currentZnode());
-                    new Output(shell).result(path, json -> json.text("path", path));
-                }));
+                Command.named("pwd", "")
+                        .does(
+                                "show the current znode",
+                                (ignored, shell) -> new Output(shell).path(String.valueOf(shell.currentZnode()))));
     }
 
     private static void changeZnode(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -44,10 +44,6 @@ record ZnodeLocation(Client client, @Nullable String servers, String path) imple
         return new ZnodeLocation(client, servers, path);
     }
 
-    boolean isRemote() {
-        return servers != null;
-    }
-
     /// Whether `other` is this znode or below it. Another address may lead to the same ensemble.
     boolean contains(ZnodeLocation other) throws InterruptedException {
         String here = client.chroot().outward(path);
@@ -82,7 +78,7 @@ record ZnodeLocation(Client client, @Nullable String servers, String path) imple
 
     @Override
     public void close() {
-        if (isRemote()) {
+        if (servers != null) {
             client.close();
         }
     }

@@ -2,24 +2,52 @@ package io.quorate.shell.format;
 
 import io.quorate.model.Stat;
 
-/// Formats a stat like ZooKeeper's command line, with dates in English and in the user's time zone.
+/// Formats a stat.
 public final class StatText {
-
     private StatText() {}
 
-    public static String of(Stat stat) {
+    /// As ZooKeeper's command line does, with dates in English and in the user's time zone.
+    public static String forZkCli(Stat stat) {
         return String.join(
                 System.lineSeparator(),
-                "cZxid = 0x" + Long.toHexString(stat.czxid()),
+                "cZxid = " + hex(stat.czxid()),
                 "ctime = " + TimeText.asDate(stat.ctime()),
-                "mZxid = 0x" + Long.toHexString(stat.mzxid()),
+                "mZxid = " + hex(stat.mzxid()),
                 "mtime = " + TimeText.asDate(stat.mtime()),
-                "pZxid = 0x" + Long.toHexString(stat.pzxid()),
+                "pZxid = " + hex(stat.pzxid()),
                 "cversion = " + stat.cversion(),
                 "dataVersion = " + stat.version(),
                 "aclVersion = " + stat.aversion(),
-                "ephemeralOwner = 0x" + Long.toHexString(stat.ephemeralOwner()),
+                "ephemeralOwner = " + hex(stat.ephemeralOwner()),
                 "dataLength = " + stat.dataLength(),
                 "numChildren = " + stat.numChildren());
+    }
+
+    /// For people: sizes, times with ages, versions, and the zxids under ZooKeeper's names.
+    public static String of(String path, Stat stat, long nowMillis) {
+        return String.join(
+                System.lineSeparator(),
+                path,
+                "  data      " + (stat.dataLength() == 1 ? "1 byte" : "%,d bytes".formatted(stat.dataLength()))
+                        + ", version " + stat.version(),
+                "  children  " + stat.numChildren() + ", version " + stat.cversion(),
+                "  ACL       version " + stat.aversion(),
+                "  created   " + time(stat.ctime(), nowMillis) + "  czxid " + hex(stat.czxid()),
+                "  changed   " + time(stat.mtime(), nowMillis) + "  mzxid " + hex(stat.mzxid()),
+                "  owner     " + owner(stat.ephemeralOwner()),
+                "  pzxid     " + hex(stat.pzxid()) + ", the last creation or deletion of a child");
+    }
+
+    private static String time(long millis, long nowMillis) {
+        return millis == 0 ? "with the ensemble" : TimeText.of(millis) + ", " + TimeText.ago(millis, nowMillis);
+    }
+
+    /// Servers do not show whether a znode is a container or has a TTL.
+    private static String owner(long session) {
+        return session == 0 ? "none" : "session " + hex(session) + " (ephemeral)";
+    }
+
+    private static String hex(long zxid) {
+        return "0x" + Long.toHexString(zxid);
     }
 }

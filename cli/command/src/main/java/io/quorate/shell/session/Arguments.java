@@ -4,6 +4,7 @@ import io.quorate.client.ZnodePath;
 import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ public final class Arguments {
     /// @throws CommandException with the error and the usage of the command
     public static Arguments parse(Command command, List<String> words, @Nullable String currentZnode) {
         Arguments arguments = new Arguments(command, currentZnode);
-        arguments.read(words);
+        arguments.read(words.iterator());
         int count = arguments.words.size();
         Command.WordLimits limits = command.words();
         if (count < limits.min()) {
@@ -147,24 +148,15 @@ public final class Arguments {
         return new CommandException(String.join(System.lineSeparator(), lines));
     }
 
-    private void read(List<String> from) {
-        for (int i = 0; i < from.size(); i++) {
-            String word = from.get(i);
+    private void read(Iterator<String> from) {
+        while (from.hasNext()) {
+            String word = from.next();
             if (word.equals("--")) {
-                words.addAll(from.subList(i + 1, from.size()));
-                return;
-            }
-            if (!looksLikeFlags(word)) {
+                from.forEachRemaining(words::add);
+            } else if (looksLikeFlags(word)) {
+                readFlags(word, from);
+            } else {
                 words.add(word);
-                continue;
-            }
-            Flag last = readFlags(word);
-            if (last != null) {
-                if (i + 1 == from.size()) {
-                    throw wrong("Missing argument for option: " + last.name());
-                }
-                i++;
-                put(last, from.get(i));
             }
         }
     }
@@ -177,39 +169,26 @@ public final class Arguments {
     }
 
     /// Flags of one letter can share a dash, and a value can follow its flag without a blank (`-sR`, `-v5`).
-    ///
-    /// @return the flag whose value is the next word, or null
-    private @Nullable Flag readFlags(String word) {
-        Flag whole = command.flag(word.substring(1));
-        if (whole != null) {
-            return readFlag(whole, "");
-        }
-        for (int i = 1; i < word.length(); i++) {
-            Flag flag = command.flag(word.substring(i, i + 1));
+    private void readFlags(String word, Iterator<String> following) {
+        int length = command.flag(word.substring(1)) == null ? 1 : word.length() - 1;
+        for (int i = 1; i < word.length(); i += length) {
+            Flag flag = command.flag(word.substring(i, i + length));
             if (flag == null) {
                 throw wrong(
                         currentZnode == null
                                 ? "Unrecognized option: " + word
                                 : "There is no option " + word + ". Before data that begin with a dash, type --");
             }
-            String rest = word.substring(i + 1);
-            Flag open = readFlag(flag, rest);
             if (flag.takesValue()) {
-                return open;
+                String rest = word.substring(i + length);
+                if (rest.isEmpty() && !following.hasNext()) {
+                    throw wrong("Missing argument for option: " + flag.name());
+                }
+                put(flag, rest.isEmpty() ? following.next() : rest.replaceFirst("^=", ""));
+                return;
             }
-        }
-        return null;
-    }
-
-    private @Nullable Flag readFlag(Flag flag, String rest) {
-        if (!flag.takesValue()) {
             put(flag, "");
-        } else if (rest.isEmpty()) {
-            return flag;
-        } else {
-            put(flag, rest.startsWith("=") ? rest.substring(1) : rest);
         }
-        return null;
     }
 
     /// The values of a repeated flag are joined by a comma.

@@ -1,11 +1,14 @@
 package io.quorate.shell;
 
+import io.quorate.client.ConnectionState;
 import io.quorate.command.PrintableText;
 import io.quorate.shell.session.ShellSession;
 
-/// The prompt of `quorate shell`: the server, the state of the session unless it is connected, and the current znode.
-record OwnPrompt(ShellSession shell, boolean colours) {
+/// The prompt, which shows the state of the session.
+record PromptText(ShellSession shell, boolean colours) {
     private static final String BOLD = "\u001b[1m";
+    private static final String GREEN = "\u001b[32m";
+    private static final String YELLOW = "\u001b[33m";
     private static final String RED = "\u001b[31m";
     private static final String PLAIN = "\u001b[0m";
 
@@ -13,6 +16,18 @@ record OwnPrompt(ShellSession shell, boolean colours) {
     private static final int MAX_SERVER = 30;
 
     String text() {
+        return shell.isZkCli() ? forZkCli() : own();
+    }
+
+    private String forZkCli() {
+        ConnectionState state = shell.state();
+        String colour = state == ConnectionState.CONNECTED ? GREEN : state.isFinal() ? RED : YELLOW;
+        return "[zk: " + shell.servers() + "(" + coloured(colour, state.name()) + ") "
+                + shell.history().count() + "] ";
+    }
+
+    /// The server, the state of the session unless it is connected, and the current znode.
+    private String own() {
         String state = switch (shell.state()) {
             case CONNECTED -> "";
             case CONNECTING -> " (not connected)";

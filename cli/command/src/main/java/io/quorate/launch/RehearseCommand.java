@@ -40,7 +40,7 @@ public final class RehearseCommand implements Callable<Integer> {
     /// All ports of the ensemble stay below those that systems use for outgoing connections.
     private static final int FIRST_PORT = 12_000;
 
-    private static final int LAST_PORT = 26_000;
+    private static final int LAST_PORT = 14_000;
     private static final int ATTEMPTS = 20;
 
     @Parameters(index = "0", paramLabel = "DIR", description = "An empty directory for the data of the servers.")

@@ -23,8 +23,10 @@ import java.util.stream.Stream;
 /// The default range is below the ephemeral ports (from 32768 on Linux, 49152 elsewhere). An outgoing connection could
 /// take an ephemeral port while its server restarts, and a client could even connect to itself.
 public final class Ports {
-    private static final int FIRST = 12_000;
-    private static final int LAST = 29_999;
+    /// Above the ports of `quorate rehearse`, which takes no lock files.
+    private static final int FIRST = 20_000;
+
+    private static final int LAST = 32_767;
     private static final int ATTEMPTS = 1_000;
 
     private static final Path LOCKS = Path.of(System.getProperty("java.io.tmpdir"), "quorate-test-ports");

@@ -36,9 +36,9 @@ final class Steps {
 
     /// `quorate bench` without options: the figures of `performance.md`, within 35 minutes on two processors.
     ///
-    /// New servers are warmed up four times as long as a step says. A step has a short warm-up only if those before
-    /// have run the same requests, or if it does not depend on the speed of the code. Writes at full speed are measured
-    /// for two seconds, as they vary with snapshots.
+    /// New servers are warmed up four times as long as a step says. A step has a short warm-up only if
+    /// those before have run the same requests, or if it does not depend on the speed of the code. Writes
+    /// at full speed are measured for two seconds, as they vary with snapshots.
     static final List<Step> DEFAULT_RUN = List.of(
             // Three JVMs compile slowly on two processors, so the mixed load warms up reads and writes together.
             new Step("ensemble-mixed-90-10-30x10-spread", 3, 2, 16, load(MIXED_90_10, 30, 10, ENSEMBLE, SPREAD)),

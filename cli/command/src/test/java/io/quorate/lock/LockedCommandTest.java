@@ -165,7 +165,6 @@ final class LockedCommandTest extends AtApacheServer {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("long")
     void theCommandEndsWithItsOwnerAndTheNextOneRuns() throws Exception {
         Process first = lockInAProcess("echo $$; exec sleep 1000");
         try (BufferedReader output = first.inputReader()) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,6 @@ final class ServerMainTest {
     }
 
     @Test
-    @Tag("long")
     void withoutArgumentsItTellsItsUsage() throws Exception {
         assertThat(run().failed(2)).contains("Usage: ");
     }
@@ -48,7 +46,6 @@ final class ServerMainTest {
     }
 
     @Test
-    @Tag("long")
     void aPortThatIsTakenIsNamed() throws Exception {
         try (ServerSocket taken = new ServerSocket(0)) {
             assertThat(run(Integer.toString(taken.getLocalPort()), directory.toString())

@@ -5,7 +5,6 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a fixed workload and crashes it at each disk operation in turn. Whatever happens to unsynced data,
@@ -25,7 +24,6 @@ class CrashTest {
     }
 
     @Test
-    @Tag("long")
     void acknowledgedStateSurvivesPartialLossOfUnsyncedData() {
         for (int end = 1; end <= OPERATIONS; end++) {
             for (int seed = 0; seed < 3; seed++) {

@@ -57,7 +57,6 @@ class WayBackTest {
 
     @ParameterizedTest
     @FieldSource("LOG_DIRECTORIES")
-    @Tag("long")
     void zooKeeperStartsAfterAKill(Path dataLogDir) throws Exception {
         logDir = dataLogDir;
         for (long end = workload().countOperations(); end > 0; end--) {

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -97,7 +96,6 @@ final class BackupManualTest {
     }
 
     @Test
-    @Tag("long")
     void aDeleteallIsUndone() throws Exception {
         install();
         String[] sections = Files.readString(home(1).resolve("docs/backup.md")).split("\n## ", -1);

@@ -11,7 +11,6 @@ import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -59,7 +58,6 @@ final class DiskTest {
     }
 
     @Test
-    @Tag("long")
     void serversWhoseDisksAreFullEndAndComeBackWithEverything() throws Exception {
         Ensemble ensemble = three("5000");
         var volumes = new ArrayList<Volume>();

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +85,6 @@ final class DoctorCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aServerThatStopsAtATornHeaderStartsAfterTheRepair() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(List.of(APACHE), SETTINGS).asProcesses().start();

@@ -12,7 +12,6 @@ import io.quorate.harness.ProcessReaper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -38,7 +37,6 @@ final class MainClassesTest {
     }
 
     @Test
-    @Tag("long")
     void kazoosHarnessStartsOurServers() {
         List<Integer> distances = List.of(0, 1, 2, 3, 10, 11, 12, 13, 20, 21, 22, 23);
         Command.Outcome outcome = Programs.inPython("kazoo_harness.py")

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.runbooks;
 
+import static org.apache.zookeeper.CreateMode.PERSISTENT_SEQUENTIAL;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -165,26 +167,30 @@ final class RunbooksTest {
         confirmAllServe(runbook, wanted);
     }
 
-    /// Creates znodes below `/app/queue` until the leader refuses.
+    /// Creates znodes below `/app/queue` until the leader refuses. Only the leader reports that, and only for some
+    /// seconds after a refusal.
     private void fillTheHeap() throws Exception {
         try (StockClient client = StockClient.connect(ensemble)) {
             client.create("/app");
             client.create("/app/queue");
-            assertThatThrownBy(() -> {
-                        for (int i = 0; i < 1000; i++) {
-                            client.create("/app/queue/" + i, LARGE);
-                        }
-                    })
-                    .isInstanceOf(BadArgumentsException.class);
+            Eventually.passes("the leader refuses, and reports it", () -> {
+                assertThatThrownBy(() -> {
+                            for (int i = 0; i < 1000; i++) {
+                                String _ = client.zk()
+                                        .create("/app/queue/", LARGE, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL);
+                            }
+                        })
+                        .isInstanceOf(BadArgumentsException.class);
+                assertThat(ensemble.leader().page("/health")).contains("heap_full");
+            });
         }
-        Eventually.passes(
-                "the server reports it", () -> assertThat(third.page("/health")).contains("heap_full"));
     }
 
     private void confirmRoom(Runbook runbook) throws Exception {
+        Member leader = ensemble.leader();
         Eventually.passes(
-                "the condition ends", () -> assertThat(third.page("/health")).doesNotContain("heap_full"));
-        assertThat(runbook.confirmOn(third)).contains("conditions").doesNotContain("heap_full");
+                "the condition ends", () -> assertThat(leader.page("/health")).doesNotContain("heap_full"));
+        assertThat(runbook.confirmOn(leader)).contains("conditions").doesNotContain("heap_full");
         try (StockClient client = StockClient.connect(ensemble)) {
             assertThat(client.create("/app/more", LARGE)).isEqualTo("/app/more");
         }

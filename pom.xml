@@ -19,8 +19,8 @@
   </licenses>
 
   <modules>
-    <module>tests/oracle</module>
     <module>tests/harness</module>
+    <module>tests/oracle</module>
     <module>core</module>
     <module>sasl</module>
     <module>client</module>

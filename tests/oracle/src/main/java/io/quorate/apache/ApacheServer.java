@@ -1,5 +1,6 @@
 package io.quorate.apache;
 
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -20,8 +21,8 @@ public final class ApacheServer implements AutoCloseable {
     }
 
     private final Path directory;
+    private final int port = Ports.reserve();
     private ServerCnxnFactory connections;
-    private int port;
 
     public ApacheServer(Path directory) {
         this.directory = directory;
@@ -48,6 +49,7 @@ public final class ApacheServer implements AutoCloseable {
     @Override
     public void close() {
         stop();
+        Ports.release(port);
     }
 
     private ServerCnxnFactory serve() {
@@ -55,7 +57,6 @@ public final class ApacheServer implements AutoCloseable {
             ZooKeeperServer server = new ZooKeeperServer(directory.toFile(), directory.toFile(), TICK_MILLIS);
             ServerCnxnFactory factory = new NIOServerCnxnFactory();
             factory.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-            port = factory.getLocalPort();
             factory.startup(server);
             return factory;
         } catch (IOException e) {

@@ -26,7 +26,6 @@ class DifferentialTest {
 
     private final Map<IntendedDifference, Integer> intended = new EnumMap<>(IntendedDifference.class);
     private final List<String> failures = new ArrayList<>();
-    private int unreproduced;
 
     @ParameterizedTest
     @EnumSource
@@ -58,8 +57,6 @@ class DifferentialTest {
                 compare(ScriptGenerator.script(seed, profile), pair);
             }
         }
-        // A busy machine may keep a server from answering in time.
-        assertThat(unreproduced).isLessThanOrEqualTo(1 + count / 200);
     }
 
     private void compare(Script script, ServerPair pair) throws Exception {
@@ -69,11 +66,6 @@ class DifferentialTest {
             return;
         }
         pair.replace();
-        if (difference(script, pair) == null) {
-            unreproduced++;
-            System.out.println("did not show again: seed " + script.seed() + " " + comparison.difference());
-            return;
-        }
         Script shortened = Shrinker.shrink(script, shorter -> difference(shorter, pair) != null);
         failures.add("seed " + script.seed() + ", shortened:\n" + shortened + "differs "
                 + Objects.requireNonNullElse(

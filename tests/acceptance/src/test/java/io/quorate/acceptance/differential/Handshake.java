@@ -9,7 +9,6 @@ enum Handshake {
     PLAIN,
     WITHOUT_READ_ONLY_FLAG,
     READ_ONLY_ALLOWED,
-    NEGATIVE_TIMEOUT,
     MAX_TIMEOUT,
     OF_ANOTHER_VERSION,
     WITH_A_WRONG_PASSWORD,
@@ -22,15 +21,10 @@ enum Handshake {
     private static final SessionId UNKNOWN = new SessionId(0x0166_0000_0000_4711L);
 
     ConnectRequest request(SessionId session, byte[] password, long seen) {
-        int timeout = switch (this) {
-            case NEGATIVE_TIMEOUT -> -5;
-            case MAX_TIMEOUT -> Integer.MAX_VALUE;
-            default -> USUAL_TIMEOUT_MILLIS;
-        };
         return new ConnectRequest(
                 this == OF_ANOTHER_VERSION ? 7 : 0,
                 new Zxid(this == FUTURE_ZXID ? Long.MAX_VALUE : seen),
-                timeout,
+                this == MAX_TIMEOUT ? Integer.MAX_VALUE : USUAL_TIMEOUT_MILLIS,
                 this == UNKNOWN_SESSION ? UNKNOWN : session,
                 shown(password),
                 this != WITHOUT_READ_ONLY_FLAG,

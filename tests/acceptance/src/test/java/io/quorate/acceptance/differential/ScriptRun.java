@@ -13,7 +13,6 @@ import java.util.TreeMap;
 
 /// One run of a script on one server.
 final class ScriptRun {
-    private static final int SHORTEST_TIMEOUT_MILLIS = 200;
     private static final Frame AUTHENTICATE =
             Frame.of(new Request.Auth(0, "digest", ServerUnderTest.SUPER_CREDENTIALS));
     private static final Frame CLOSE_SESSION = Frame.of(new Request.Bare(OpCode.CLOSE_SESSION));
@@ -123,7 +122,7 @@ final class ScriptRun {
 
     private void expire(SessionClient client) throws IOException {
         long before = server.askLastZxid();
-        client.shortenTimeout(SHORTEST_TIMEOUT_MILLIS);
+        client.shortenTimeout();
         server.awaitZxidAfter(before);
         transcript.add(TranscriptLine.of("expired at zxid=" + normalizer.zxid(server.lastZxid())));
     }

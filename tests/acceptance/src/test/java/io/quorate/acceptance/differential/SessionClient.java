@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class SessionClient {
     static final int REPLY_TIMEOUT_MILLIS = 5_000;
 
-    private static final int ENDS_WITHIN_MILLIS = 500;
     private static final byte[] NO_PASSWORD = new byte[16];
     private static final Frame PING = Frame.of(new Request.Bare(OpCode.PING));
 
@@ -71,10 +70,6 @@ final class SessionClient {
 
     void reconnect(Handshake handshake) throws IOException {
         reconnect(handshake.request(session, password, seen));
-        if (handshake == Handshake.NEGATIVE_TIMEOUT && line != null) {
-            // With the shortest timeout it would expire whenever the script takes a little longer.
-            reconnect(Handshake.PLAIN);
-        }
     }
 
     private void reconnect(ConnectRequest request) throws IOException {
@@ -153,10 +148,10 @@ final class SessionClient {
         return true;
     }
 
-    /// Waits briefly for the server to close the connection. A ping cannot show that, as a closing server may
+    /// Waits for the server to close the connection. A ping cannot show that, as a closing server may
     /// still answer it.
     void expectEnd() throws IOException {
-        if (line != null && line.isEndedWithin(ENDS_WITHIN_MILLIS)) {
+        if (line != null && line.isEndedWithin(REPLY_TIMEOUT_MILLIS)) {
             transcript.add(TranscriptLine.of("closed"));
             disconnect();
         }
@@ -175,9 +170,10 @@ final class SessionClient {
         read(current, Map.of(), Integer.MAX_VALUE);
     }
 
-    /// Reconnects with a short session timeout and disconnects, so that the session expires soon.
-    void shortenTimeout(int timeoutMillis) throws IOException {
-        reconnect(new ConnectRequest(0, new Zxid(seen), timeoutMillis, session, password, true, false));
+    /// Reconnects with a negative session timeout, which the server raises to its minimum, and disconnects, so that
+    /// the session expires soon.
+    void shortenTimeout() throws IOException {
+        reconnect(new ConnectRequest(0, new Zxid(seen), -5, session, password, true, false));
         disconnect();
     }
 

@@ -66,11 +66,7 @@ public sealed interface Effect {
     ///
     /// @param alreadyReceived the part that the learner has from an interrupted transfer. It is skipped if the
     /// stream starts with it; otherwise the link is closed
-    record SendSnapshot(LinkId link, Tree tree, SnapshotPart alreadyReceived) implements Effect {
-        public SendSnapshot(LinkId link, Tree tree) {
-            this(link, tree, SnapshotPart.NONE);
-        }
-    }
+    record SendSnapshot(LinkId link, Tree tree, SnapshotPart alreadyReceived) implements Effect {}
 
     /// Check whether the log files contain all txns from `learnerZxid`, the learner's last zxid, to the applied
     /// txn `upTo`. The result is {@link Event.LogPositionFound} or {@link Event.LogUnavailable}.

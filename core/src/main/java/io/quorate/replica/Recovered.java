@@ -71,14 +71,7 @@ public record Recovered(
     }
 
     /// The state of a server that knows nothing about the ensemble's past.
-    public Recovered(
-            Tree tree,
-            List<LoggedTxn> recent,
-            long acceptedEpoch,
-            long currentEpoch,
-            boolean mayVote,
-            Replayed replayed,
-            Map<ServerId, Integer> peerTxnLimits) {
+    public Recovered(Tree tree, List<LoggedTxn> recent, long acceptedEpoch, long currentEpoch, boolean mayVote) {
         this(
                 tree,
                 recent,
@@ -86,14 +79,9 @@ public record Recovered(
                 currentEpoch,
                 mayVote ? Rejoin.NONE : Rejoin.EMPTY,
                 false,
-                replayed,
-                peerTxnLimits,
+                Replayed.NOTHING,
+                Map.of(),
                 Roster.EMPTY);
-    }
-
-    /// A state for which no txns were replayed.
-    public Recovered(Tree tree, List<LoggedTxn> recent, long acceptedEpoch, long currentEpoch, boolean mayVote) {
-        this(tree, recent, acceptedEpoch, currentEpoch, mayVote, Replayed.NOTHING, Map.of());
     }
 
     public boolean mayVote() {

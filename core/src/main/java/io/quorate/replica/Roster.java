@@ -30,20 +30,6 @@ public record Roster(
     }
 
     public Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits) {
-        this(recoveredEpoch, formerMembers, memoryLimits, 0);
-    }
-
-    public Roster(
-            long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits, long birthMillis) {
-        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, 0);
-    }
-
-    public Roster(
-            long recoveredEpoch,
-            Set<ServerId> formerMembers,
-            Map<ServerId, Long> memoryLimits,
-            long birthMillis,
-            long lastBackupMillis) {
-        this(recoveredEpoch, formerMembers, memoryLimits, birthMillis, lastBackupMillis, 0);
+        this(recoveredEpoch, formerMembers, memoryLimits, 0, 0, 0);
     }
 }

@@ -17,6 +17,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.leader.Learner;
+import io.quorate.replica.state.Outbox;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member.Role;
@@ -366,7 +367,7 @@ class ReconfigurationTest {
         ServerId leader = new ServerId(3);
         EnsembleConfig change = ensemble.config.withVersion(Zxid.of(1, 2).value());
         var known = new Configurations(ensemble.config, change);
-        var learner = new Learner(new LinkId(1), 0);
+        var learner = new Learner(new LinkId(1), new Outbox(), 0);
         assertThat(learner.rejectionReason(learnerInfo(change.version()), leader, known))
                 .isNull();
         assertThat(learner.rejectionReason(learnerInfo(change.version() + 1), leader, known))

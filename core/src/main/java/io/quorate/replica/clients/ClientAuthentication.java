@@ -45,7 +45,7 @@ final class ClientAuthentication {
             return true;
         }
         clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
-        clients.closeConnection(client, DisconnectReason.AUTH_MISSING, "session %s".formatted(client.session()));
+        clients.closeConnection(client, DisconnectReason.AUTH_MISSING);
         return false;
     }
 
@@ -60,16 +60,14 @@ final class ClientAuthentication {
                 }
             }
             case Authentication.Astray(String reason) ->
-                clients.closeConnection(
-                        client, DisconnectReason.WRONG_ENSEMBLE, "session %s: %s".formatted(client.session(), reason));
+                clients.refuse(client, DisconnectReason.WRONG_ENSEMBLE, reason);
             case Authentication.Refused(String reason) -> reject(client, xid, reason);
         }
     }
 
     private void reject(Client client, int xid, String reason) {
         clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED));
-        clients.closeConnection(
-                client, DisconnectReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), reason));
+        clients.refuse(client, DisconnectReason.AUTH_FAILED, reason);
     }
 
     /// The serialized size, as forwarded to the leader.
@@ -121,8 +119,7 @@ final class ClientAuthentication {
         }
         boolean required = settings.auth().required().contains(SaslScheme.NAME);
         sendToken(client, xid, required ? ErrorCode.SESSION_CLOSED_REQUIRE_AUTH : ErrorCode.AUTH_FAILED, null);
-        clients.closeConnection(
-                client, DisconnectReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), reason));
+        clients.refuse(client, DisconnectReason.AUTH_FAILED, reason);
     }
 
     private void sendToken(Client client, int xid, ErrorCode error, byte @Nullable [] token) {

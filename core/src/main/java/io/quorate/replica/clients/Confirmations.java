@@ -1,6 +1,5 @@
 package io.quorate.replica.clients;
 
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The rule for confirming sessions, in every role. A client trusts its session for two thirds of the timeout after
@@ -103,7 +103,7 @@ final class Confirmations {
 
     /// Notes a request of a global session, which the leader has been told of. Keeps it if its reply would be withheld,
     /// and returns whether it did.
-    boolean defer(Client client, int xid, Request request) {
+    boolean defer(Client client, Event.ClientRequest request) {
         if (leader == null) {
             return false;
         }
@@ -115,7 +115,7 @@ final class Confirmations {
         if (requests.isEmpty() && isExempt(client)) {
             return false;
         }
-        requests.add(new Event.ClientRequest(client.connection(), xid, request));
+        requests.add(request);
         return true;
     }
 
@@ -166,7 +166,7 @@ final class Confirmations {
 
     /// The leader has confirmed the oldest report. It does not say whether a session had expired before, so a
     /// confirmation counts only while that is impossible.
-    void onRenewed(Hold.RequestHandler handler) {
+    void onRenewed(Consumer<Event.ClientRequest> handler) {
         List<Activity> report = reports.poll();
         for (Activity activity : report == null ? List.<Activity>of() : report) {
             Client client = activity.client();
@@ -179,7 +179,7 @@ final class Confirmations {
         }
     }
 
-    private void release(Client client, Hold.RequestHandler handler) {
+    private void release(Client client, Consumer<Event.ClientRequest> handler) {
         Overdue waiting = overdue.isEmpty() ? null : overdue.get(client);
         if (waiting == null) {
             return;
@@ -193,7 +193,7 @@ final class Confirmations {
                 Overdue unused = markOverdue(client);
             }
             waiting.messages().forEach(message -> clients.send(client, message));
-            waiting.requests().forEach(next -> handler.onRequest(next.connection(), next.xid(), next.request()));
+            waiting.requests().forEach(handler);
         } else if (leader != null && client.isConfirmed() && !waiting.requests().isEmpty()) {
             // The confirmation was too slow, and the client may send nothing more before it has a reply.
             renew(client, leader);
@@ -206,7 +206,7 @@ final class Confirmations {
     /// their clients are served as ZooKeeper serves them.
     ///
     /// @param global the clients with global sessions
-    void open(Upstream next, List<Client> global, Hold.RequestHandler handler) {
+    void open(Upstream next, List<Client> global, Consumer<Event.ClientRequest> handler) {
         graceNanos = TimeUnit.MILLISECONDS.toNanos(next.graceMillis());
         leader = graceNanos > 0 ? next : null;
         for (Client client : global) {

@@ -116,6 +116,16 @@ final class ConnectedClients {
         }
     }
 
+    /// The log names the session.
+    void closeConnection(Client client, DisconnectReason reason) {
+        closeConnection(client, reason, "session " + client.session());
+    }
+
+    /// The log names the session, and then `cause`.
+    void refuse(Client client, DisconnectReason reason, String cause) {
+        closeConnection(client, reason, "session %s: %s".formatted(client.session(), cause));
+    }
+
     void closeConnection(Client client, DisconnectReason reason, String detail) {
         if (reason == DisconnectReason.CLOSED_BY_CLIENT) {
             confirmations.flush(client);

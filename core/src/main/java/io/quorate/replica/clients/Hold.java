@@ -52,11 +52,6 @@ final class Hold {
     /// Connect requests wait only for a quick election, because their clients could try another server.
     private static final long HANDSHAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /// Processes a request that is no longer held.
-    interface RequestHandler {
-        void onRequest(ConnectionId connection, int xid, Request request);
-    }
-
     private record Deadline(long nanos, ConnectionId connection) {}
 
     private final History history;
@@ -328,10 +323,8 @@ final class Hold {
 
     // ---- ending
 
-    void release(RequestHandler requestHandler, Consumer<Event.ClientHandshake> handshakeHandler) {
-        for (List<Event.ClientRequest> held : requests.values()) {
-            held.forEach(next -> requestHandler.onRequest(next.connection(), next.xid(), next.request()));
-        }
+    void release(Consumer<Event.ClientRequest> requestHandler, Consumer<Event.ClientHandshake> handshakeHandler) {
+        requests.values().forEach(held -> held.forEach(requestHandler));
         handshakes.values().forEach(handshakeHandler);
     }
 

@@ -5,12 +5,14 @@ import io.quorate.operation.ResponseMemory;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ResponseSize;
+import io.quorate.replica.Event;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /// Back-pressure for large reads: defers requests that may have large responses while too many large responses
 /// are still unsent. Later requests of the same client are deferred too, to preserve the session's order.
@@ -22,34 +24,24 @@ final class LargeReadThrottle {
     private static final long LARGE_RESPONSE_BYTES = 1 << 20;
 
     private final ResponseMemory memory;
+    private final ConnectedClients clients;
 
     /// The deferred requests of each client. Clients are served round-robin, in the order of this map.
-    private final Map<Client, ArrayDeque<DeferredRequest>> deferred = new LinkedHashMap<>();
+    private final Map<Client, ArrayDeque<Event.ClientRequest>> deferred = new LinkedHashMap<>();
 
-    record DeferredRequest(int xid, Request request) {}
-
-    /// Processes a request that is no longer deferred.
-    interface Handler {
-        /// @return whether the client is still connected
-        boolean handle(Client client, DeferredRequest request);
-    }
-
-    LargeReadThrottle(ResponseMemory memory) {
+    LargeReadThrottle(ResponseMemory memory, ConnectedClients clients) {
         this.memory = memory;
+        this.clients = clients;
     }
 
     /// Queues the request if it must wait, and returns whether it did. Pings are never deferred, because clients
     /// use them to detect a dead server.
-    boolean deferIfNeeded(Client client, int xid, Request request) {
-        ArrayDeque<DeferredRequest> queue = deferred.isEmpty() ? null : deferred.get(client);
-        if (queue == null ? !lacksMemory(request) : request.op() == OpCode.PING) {
+    boolean deferIfNeeded(Client client, Event.ClientRequest received) {
+        boolean isBehindOthers = !deferred.isEmpty() && deferred.containsKey(client);
+        if (isBehindOthers ? received.request().op() == OpCode.PING : !lacksMemory(received.request())) {
             return false;
         }
-        if (queue == null) {
-            queue = new ArrayDeque<>();
-            deferred.put(client, queue);
-        }
-        queue.add(new DeferredRequest(xid, request));
+        deferred.computeIfAbsent(client, ignored -> new ArrayDeque<>()).add(received);
         return true;
     }
 
@@ -61,19 +53,16 @@ final class LargeReadThrottle {
     }
 
     /// Passes deferred requests to `handler`, client by client, as long as response memory is available.
-    void releaseDeferred(Handler handler) {
-        List<Client> clients = deferred.isEmpty() ? List.of() : new ArrayList<>(deferred.keySet());
-        for (Client client : clients) {
-            ArrayDeque<DeferredRequest> requests = deferred.remove(client);
-            boolean connected = true;
-            while (connected
-                    && requests != null
-                    && !requests.isEmpty()
-                    && !lacksMemory(requests.element().request())) {
-                connected = handler.handle(client, requests.remove());
-            }
-            if (connected && requests != null && !requests.isEmpty()) {
-                deferred.put(client, requests);
+    void releaseDeferred(BiConsumer<Client, Event.ClientRequest> handler) {
+        List<Client> waiting = deferred.isEmpty() ? List.of() : new ArrayList<>(deferred.keySet());
+        for (Client client : waiting) {
+            ArrayDeque<Event.ClientRequest> requests = deferred.remove(client);
+            while (requests != null && !requests.isEmpty() && clients.isConnected(client)) {
+                if (lacksMemory(requests.element().request())) {
+                    deferred.put(client, requests);
+                    break;
+                }
+                handler.accept(client, requests.remove());
             }
         }
     }

@@ -85,27 +85,28 @@ final class Replies {
     /// Replies from local state. All earlier requests of the client have been answered.
     void replyLocally(Client client, int xid, Request request) {
         if (request instanceof Request.Unknown) {
-            send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
-            closeConnection(
+            clients.send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
+            clients.closeConnection(
                     client,
                     DisconnectReason.UNKNOWN_OPERATION,
                     "xid %d of session %s".formatted(xid, client.session()));
         } else if (request.op() == OpCode.PING) {
             // The reply always has the ping xid, regardless of the request's xid.
-            send(client, new ServerMessage.Reply(ClientCodec.PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
+            clients.send(
+                    client, new ServerMessage.Reply(ClientCodec.PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
         } else if (client.isClosing() && request.op() == OpCode.CLOSE_SESSION) {
             localSessions.remove(client.session());
-            send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));
-            closeConnection(client, DisconnectReason.CLOSED_BY_CLIENT, "session %s".formatted(client.session()));
+            clients.send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));
+            clients.closeConnection(client, DisconnectReason.CLOSED_BY_CLIENT);
         } else if (client.isReadOnly() && needsLeader(request)) {
             audit.onReply(client, request, ErrorCode.NOT_READ_ONLY, null);
-            send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
+            clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
         } else if (isDiskProbe(request) && !disk.hasProgressedSince(client.openedAtNanos())) {
-            send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NO_NODE));
+            clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NO_NODE));
         } else if (memory.refuses(client, request)) {
             if (clients.isConnected(client)) {
                 audit.onReply(client, request, Growth.ERROR, null);
-                send(client, ServerMessage.Reply.failed(xid, zxid(), Growth.ERROR));
+                clients.send(client, ServerMessage.Reply.failed(xid, zxid(), Growth.ERROR));
             }
         } else {
             ReadContext readContext = new ReadContext(
@@ -121,11 +122,11 @@ final class Replies {
                 client.markFeaturesRead();
             }
             for (ServerMessage.Notification notification : outcome.missedEvents()) {
-                send(client, notification);
+                clients.send(client, notification);
             }
             throttle.onResponse(outcome.response());
             audit.onReply(client, request, outcome.error(), null);
-            send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
+            clients.send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
         }
     }
 
@@ -199,10 +200,8 @@ final class Replies {
                 Client.PendingRequest head = client.queue().peek();
                 boolean byClient = head != null && head.request().op() == OpCode.CLOSE_SESSION;
                 replyToWrite(client, txn, applied.result());
-                closeConnection(
-                        client,
-                        byClient ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED,
-                        "session %s".formatted(client.session()));
+                clients.closeConnection(
+                        client, byClient ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED);
             }
             case Txn.Failed ignored
             when handshakes.awaitsNewSession(client) ->
@@ -221,7 +220,7 @@ final class Replies {
             return;
         }
         if (result.error() == ErrorCode.SESSION_MOVED) {
-            closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(client.session()));
+            clients.closeConnection(client, DisconnectReason.SESSION_MOVED);
             return;
         }
         if (client.ownership() == Client.Ownership.MOVED && result.type() != OpCode.CLOSE_SESSION) {
@@ -235,7 +234,7 @@ final class Replies {
                 : Operations.reply(head.request(), result);
         ErrorCode error = translateError(client, outcome.error());
         audit.onReply(client, head.request(), error, result);
-        send(client, new ServerMessage.Reply(cxid, zxid(), error, outcome.response()));
+        clients.send(client, new ServerMessage.Reply(cxid, zxid(), error, outcome.response()));
         if (result.type() != OpCode.CLOSE_SESSION) {
             // Requests that follow a closeSession get no reply.
             replyToQueuedRequests(client);
@@ -273,13 +272,5 @@ final class Replies {
 
     private Zxid zxid() {
         return tree().zxid();
-    }
-
-    private void send(Client client, ServerMessage message) {
-        clients.send(client, message);
-    }
-
-    private void closeConnection(Client client, DisconnectReason reason, String detail) {
-        clients.closeConnection(client, reason, detail);
     }
 }

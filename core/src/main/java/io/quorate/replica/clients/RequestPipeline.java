@@ -82,7 +82,7 @@ public final class RequestPipeline {
         handshakes = new SessionHandshakes(context, clients, admission, memory);
         authentication = new ClientAuthentication(settings, outbox, clients);
         localSessions = context.localSessions();
-        throttle = new LargeReadThrottle(settings.service().reads().room());
+        throttle = new LargeReadThrottle(settings.service().reads().room(), clients);
         replies = new Replies(context, clients, handshakes, audit, throttle, memory);
     }
 
@@ -233,7 +233,7 @@ public final class RequestPipeline {
     public void onSessionMoved(SessionId session) {
         Client client = clients.bySession(session);
         if (client != null && client.isOpen()) {
-            clients.closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(session));
+            clients.closeConnection(client, DisconnectReason.SESSION_MOVED);
         }
     }
 
@@ -249,12 +249,7 @@ public final class RequestPipeline {
         } else if (upstream != null) {
             handshakes.onTick();
             memory.disconnectHeaviestIfNeeded();
-            throttle.releaseDeferred((client, deferred) -> {
-                if (clients.isConnected(client)) {
-                    process(client, deferred.xid(), deferred.request());
-                }
-                return clients.isConnected(client);
-            });
+            throttle.releaseDeferred(this::process);
         }
     }
 
@@ -297,46 +292,45 @@ public final class RequestPipeline {
         }
     }
 
-    public void onRequest(ConnectionId connection, int xid, Request received) {
-        Client client = clients.byConnection(connection);
+    public void onRequest(Event.ClientRequest received) {
+        Client client = clients.byConnection(received.connection());
         if (client == null || client.isClosing()) {
             return;
         }
-        client.onRequest(clock.nowNanos(), xid == ClientCodec.PING_XID);
-        if (upstream == null) {
-            if (hold != null) {
-                hold.add(new Event.ClientRequest(connection, xid, received));
-            }
-            return;
+        client.onRequest(clock.nowNanos(), received.xid() == ClientCodec.PING_XID);
+        if (upstream != null) {
+            admit(client, received, upstream);
+        } else if (hold != null) {
+            hold.add(received);
         }
-        admit(client, xid, received, upstream);
     }
 
     /// The request arrived earlier, so it does not show that the client is still there.
-    private void onReleased(ConnectionId connection, int xid, Request received) {
-        Client client = clients.byConnection(connection);
+    private void onReleased(Event.ClientRequest received) {
+        Client client = clients.byConnection(received.connection());
         if (client != null && !client.isClosing() && upstream != null) {
-            admit(client, xid, received, upstream);
+            admit(client, received, upstream);
         }
     }
 
-    private void admit(Client client, int xid, Request received, Upstream leader) {
+    private void admit(Client client, Event.ClientRequest received, Upstream leader) {
         if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             leader.touch(client.session(), client.timeoutMillis());
-            if (confirmations.defer(client, xid, received)) {
+            if (confirmations.defer(client, received)) {
                 return;
             }
         }
-        if (!throttle.deferIfNeeded(client, xid, received)) {
-            process(client, xid, received);
+        if (!throttle.deferIfNeeded(client, received)) {
+            process(client, received);
         }
     }
 
-    private void process(Client client, int xid, Request received) {
+    private void process(Client client, Event.ClientRequest received) {
         if (upstream == null || client.isClosing()) {
             return;
         }
-        Request request = hideUnsupported(received, upstream);
+        int xid = received.xid();
+        Request request = hideUnsupported(received.request(), upstream);
         OpCode op = request.op();
         if ((op == OpCode.AUTH || op == OpCode.SASL) && authenticates(client, xid, request)) {
             return;

@@ -196,8 +196,7 @@ final class SessionHandshakes {
     void refuseSession(Client client, String reason) {
         ConnectResponse refusal = ConnectResponse.rejected(client.hasReadOnlyFlag(), client.isReadOnly());
         clients.send(client, new ServerMessage.Handshake(refusal));
-        clients.closeConnection(
-                client, DisconnectReason.SESSION_REFUSED, "session %s: %s".formatted(client.session(), reason));
+        clients.refuse(client, DisconnectReason.SESSION_REFUSED, reason);
     }
 
     /// Expires local sessions.
@@ -206,7 +205,7 @@ final class SessionHandshakes {
             outbox.emit(new Effect.LocalSessionExpired(session));
             Client client = clients.bySession(session);
             if (client != null) {
-                clients.closeConnection(client, DisconnectReason.SESSION_ENDED, "session %s".formatted(session));
+                clients.closeConnection(client, DisconnectReason.SESSION_ENDED);
             }
         }
     }

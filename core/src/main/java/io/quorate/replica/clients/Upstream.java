@@ -6,12 +6,13 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import java.util.List;
-import java.util.Set;
 
 /// Receives the requests that local state cannot answer. It represents the leader, which may be this server.
 public interface Upstream {
     /// Whether the leader is another server.
-    boolean isRemote();
+    default boolean isRemote() {
+        return false;
+    }
 
     /// Whether requests reach the leader through an observer master.
     default boolean hasObserverMaster() {
@@ -19,7 +20,9 @@ public interface Upstream {
     }
 
     /// Whether there is a leader. If not, only {@link #revalidate} and {@link #touch} may be called.
-    boolean acceptsWrites();
+    default boolean acceptsWrites() {
+        return true;
+    }
 
     /// Submits a write. {@link RequestPipeline#onCommit} is called when its txn is applied on this server.
     void write(SessionId session, int cxid, Request request, List<Identity> identities);
@@ -31,26 +34,34 @@ public interface Upstream {
     /// Asks whether the session may be resumed here. {@link RequestPipeline#onRevalidated} is called with the result.
     void revalidate(SessionId session, int timeoutMillis);
 
+    /// What the leader supports.
+    PeerCapabilities announced();
+
     /// Whether the leader supports extension operations that write.
-    boolean supportsExtensions();
+    default boolean supportsExtensions() {
+        return announced().has(Feature.EXTENSIONS);
+    }
 
     /// Whether the leader commits a {@link SessionMove} txn before a session resumes on another server. Such a leader
     /// also keeps a server's sessions when that server reconnects.
-    boolean logsSessionMoves();
+    default boolean logsSessionMoves() {
+        return announced().has(Feature.LOGGED_SESSION_MOVES);
+    }
 
     /// Records activity of the session, which postpones its expiry.
     void touch(SessionId session, int timeoutMillis);
 
     /// How long the leader keeps a session beyond its timeout; 0 if it does not confirm sessions.
-    int graceMillis();
+    default int graceMillis() {
+        return announced().graceMillis();
+    }
 
     /// What a learner can rely on if its requests go this way.
     ///
     /// @param leaderTimeoutMillis 0 if the learner gets no heartbeats
     default PeerCapabilities capabilities(int leaderTimeoutMillis) {
-        return new PeerCapabilities(Set.of(Feature.FAILOVER), 0, leaderTimeoutMillis, graceMillis())
-                .with(Feature.EXTENSIONS, supportsExtensions())
-                .with(Feature.LOGGED_SESSION_MOVES, logsSessionMoves());
+        return new PeerCapabilities(announced().features(), 0, leaderTimeoutMillis, graceMillis())
+                .with(Feature.FAILOVER, true);
     }
 
     /// Reports the touches so far. {@link RequestPipeline#onRenewed} is called when a quorum knows of them. Only for a

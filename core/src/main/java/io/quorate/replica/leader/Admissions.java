@@ -29,18 +29,18 @@ public final class Admissions {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final Collection<Learner> learners;
-    private final Heartbeats heartbeats;
+    private final OutstandingProposals proposals;
     private final Map<ServerId, Waiting> waiting = new TreeMap<>();
     /// When each server first asked. A server that waits long reconnects.
     private final Map<ServerId, Long> askedAtNanos = new TreeMap<>();
 
-    public Admissions(ServerContext context, Collection<Learner> learners, Heartbeats heartbeats) {
+    public Admissions(ServerContext context, OutstandingProposals proposals) {
         settings = context.settings();
         membership = context.membership();
         clock = context.clock();
         outbox = context.outbox();
-        this.learners = learners;
-        this.heartbeats = heartbeats;
+        this.proposals = proposals;
+        learners = proposals.learners();
     }
 
     /// Makes the learner wait if it is a rejoining voter, and returns whether it did.
@@ -82,7 +82,7 @@ public final class Admissions {
     private boolean isConfirmed(Waiting each) {
         long waitedNanos =
                 clock.nowNanos() - askedAtNanos.getOrDefault(each.info().server(), clock.nowNanos());
-        return heartbeats.isQuorumWith(each::isConfirmedBy)
+        return proposals.isQuorumWith(each::isConfirmedBy)
                 && ((each.info().acceptedEpoch() > 0 && !each.info().report().outdated())
                         || membership.configurations().voterIds().stream().allMatch(voter -> isPresent(voter, each))
                         || waitedNanos >= 2 * clock.ticksNanos(settings.initLimitTicks()));

@@ -13,6 +13,8 @@ import io.quorate.operation.Operations;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteWarnings;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
@@ -41,6 +43,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -58,7 +61,7 @@ public final class Broadcast implements Upstream {
     private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final Collection<Learner> learners;
-    private final LearnerSupervision supervision;
+    private final ConnectedLearners links;
     private final OutstandingProposals proposals;
     private final GlobalSessions sessions;
 
@@ -71,6 +74,7 @@ public final class Broadcast implements Upstream {
     private final ContainerCleaner cleaner;
     private final GrowthGuard growth;
     private final WriteWarnings warnings;
+    private final PeerCapabilities announced;
 
     private Zxid nextZxid = Zxid.ZERO;
     private final Timer ping = new Timer(Timeout.LEARNER_PING);
@@ -80,7 +84,7 @@ public final class Broadcast implements Upstream {
     private @Nullable Sentence failure;
 
     public Broadcast(
-            ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, Consumer<Learner> drop) {
+            ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, ConnectedLearners links) {
         settings = context.settings();
         history = context.history();
         membership = context.membership();
@@ -91,14 +95,16 @@ public final class Broadcast implements Upstream {
         this.pipeline = pipeline;
         this.proposals = proposals;
         learners = proposals.learners();
-        supervision =
-                new LearnerSupervision(settings, history, clock, outbox, learners, proposals::quorumConfigs, drop);
+        this.links = links;
 
         pendingSyncs = new PendingSyncs(proposals::quorumConfigs, settings.self());
         renewals = new Renewals(context, pipeline, learners, pendingSyncs);
         sessions = new GlobalSessions(settings, context.localSessions(), clock, renewals::onExpiryChanged);
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         growth = new GrowthGuard(context);
+        announced = new PeerCapabilities(Set.of(), 0, 0, settings.sessionGraceMillis())
+                .with(Feature.EXTENSIONS, settings.writes().extensions())
+                .with(Feature.LOGGED_SESSION_MOVES, settings.sessionGraceMillis() > 0);
         warnings = new WriteWarnings() {
             @Override
             public void quotaExceeded(String message) {
@@ -154,18 +160,8 @@ public final class Broadcast implements Upstream {
     // ---- from request to proposal
 
     @Override
-    public boolean isRemote() {
-        return false;
-    }
-
-    @Override
-    public boolean acceptsWrites() {
-        return true;
-    }
-
-    @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        propose(new PendingWrite(session, cxid, request, identities), settings.self());
+        propose(new PeerMessage.Forward(session, cxid, request, identities), settings.self());
     }
 
     public void onForwardedRequest(Learner learner, PeerMessage.Forward forward) {
@@ -178,16 +174,11 @@ public final class Broadcast implements Upstream {
         }
         ServerId server = learner.server();
         if (server != null) {
-            propose(
-                    new PendingWrite(forward.session(), forward.cxid(), forward.request(), forward.identities()),
-                    server);
+            propose(forward, server);
         }
     }
 
-    /// A write that has not been turned into a txn yet.
-    private record PendingWrite(SessionId session, int cxid, Request request, List<Identity> identities) {}
-
-    private void propose(PendingWrite write, ServerId from) {
+    private void propose(PeerMessage.Forward write, ServerId from) {
         if (proposals.isClosed()) {
             // Return before a new session is tracked. The write is sent again to the next leader.
             return;
@@ -205,10 +196,11 @@ public final class Broadcast implements Upstream {
         append(write.session(), write.cxid(), txn, write.request());
     }
 
-    private Txn prepare(PendingWrite write) {
+    private Txn prepare(PeerMessage.Forward write) {
         if (learnersChanged) {
             learnersChanged = false;
-            peerTxnLimits.setFollowers(followers());
+            // Observers are excluded, because they may be backups, which accept every txn.
+            peerTxnLimits.setFollowers(Learner.servers(learners, learner -> !learner.isObserver()));
         }
         WriteContext writeContext = new WriteContext(
                 history.preparedTree(),
@@ -221,8 +213,7 @@ public final class Broadcast implements Upstream {
         Request request = write.request();
         Caller caller = new Caller(write.session(), 0, "", write.identities());
         if (request instanceof Request.Reconfig reconfig) {
-            return new Reconfiguration(
-                            settings, membership, peerTxnLimits, outbox, nextZxid, supervision.responsiveFollowers())
+            return new Reconfiguration(settings, membership, peerTxnLimits, outbox, nextZxid, responsiveFollowers())
                     .prepare(reconfig, caller, writeContext);
         }
         Txn txn = Operations.prepare(request, caller, writeContext);
@@ -241,16 +232,16 @@ public final class Broadcast implements Upstream {
         learnersChanged = true;
     }
 
-    /// The connected followers. Observers are excluded, because they may be backups, which accept every txn.
-    private List<ServerId> followers() {
-        List<ServerId> followers = new ArrayList<>(learners.size());
-        for (Learner learner : learners) {
-            ServerId server = learner.server();
-            if (server != null && !learner.isObserver()) {
-                followers.add(server);
-            }
-        }
-        return followers;
+    /// The synchronized followers that sent a packet within the last tick; they are pinged twice per tick. A
+    /// crashed follower can appear connected for a long time. A reconfiguration that needed its vote would block
+    /// all commits.
+    private List<ServerId> responsiveFollowers() {
+        long recently = clock.nowNanos() - clock.ticksNanos(1);
+        return Learner.servers(
+                learners,
+                learner -> learner.isAtLeast(Learner.Stage.ACTIVE)
+                        && learner.hasSentPacketSince(recently)
+                        && !learner.isObserver());
     }
 
     private void append(SessionId session, int cxid, Txn txn) {
@@ -316,7 +307,7 @@ public final class Broadcast implements Upstream {
         do {
             pendingSyncs.checkPingReplies(learners);
             if (pendingSyncs.needsPingRound()) {
-                pendingSyncs.onRoundStarted(supervision.ping());
+                pendingSyncs.onRoundStarted(links.ping());
                 pendingSyncs.checkPingReplies(learners);
             }
             // A confirmation releases requests, which may be syncs.
@@ -347,11 +338,6 @@ public final class Broadcast implements Upstream {
     }
 
     @Override
-    public int graceMillis() {
-        return settings.sessionGraceMillis();
-    }
-
-    @Override
     public void renew() {
         renewals.onReport(null);
     }
@@ -379,7 +365,7 @@ public final class Broadcast implements Upstream {
                     request.timeoutMillis(),
                     server,
                     forwardedRevalidations,
-                    valid -> send(learner, new PeerMessage.Revalidated(request.session(), valid)));
+                    valid -> learner.send(new PeerMessage.Revalidated(request.session(), valid)));
         }
     }
 
@@ -404,11 +390,6 @@ public final class Broadcast implements Upstream {
         }
     }
 
-    @Override
-    public boolean logsSessionMoves() {
-        return graceMillis() > 0;
-    }
-
     public SortedMap<Long, List<SessionId>> expiries() {
         return sessions.expiries();
     }
@@ -424,12 +405,12 @@ public final class Broadcast implements Upstream {
     private void closeSession(SessionId session) {
         sessions.setClosing(session);
         Request close = new Request.Bare(OpCode.CLOSE_SESSION);
-        append(session, 0, prepare(new PendingWrite(session, 0, close, List.of())));
+        append(session, 0, prepare(new PeerMessage.Forward(session, 0, close, List.of())));
     }
 
     @Override
-    public boolean supportsExtensions() {
-        return settings.writes().extensions();
+    public PeerCapabilities announced() {
+        return announced;
     }
 
     // ---- sync
@@ -458,12 +439,13 @@ public final class Broadcast implements Upstream {
             ping.start(now, clock.ticksNanos(1) / 2);
             evenPing = !evenPing;
             if (!inGracePeriod) {
-                supervision.dropTimedOutLearners();
+                links.dropTimedOut("server");
             }
-            Map<LinkId, Long> unused = supervision.ping();
-            supervision.pingSynchronizingLearners();
-            Sentence reason =
-                    evenPing && !supervision.hasQuorum() ? Sentence.of("a quorum no longer answers") : failure;
+            Map<LinkId, Long> unused = links.ping();
+            links.pingSynchronizing();
+            Sentence reason = evenPing && !proposals.isQuorumWith(learner -> true)
+                    ? Sentence.of("a quorum no longer answers")
+                    : failure;
             return reason == null ? stepDownIfIdle() : reason;
         }
         return failure;
@@ -472,7 +454,7 @@ public final class Broadcast implements Upstream {
     private void deleteContainer(String path) {
         outbox.emit(new Effect.DeletingContainer(path));
         Request delete = new Request.DeleteContainer(path);
-        append(SessionId.NONE, 0, prepare(new PendingWrite(SessionId.NONE, 0, delete, List.of())));
+        append(SessionId.NONE, 0, prepare(new PeerMessage.Forward(SessionId.NONE, 0, delete, List.of())));
     }
 
     /// Whether the epoch should end, long before the zxid counter is exhausted.
@@ -490,11 +472,6 @@ public final class Broadcast implements Upstream {
                 : null;
     }
 
-    /// Pings the learners that are still synchronizing, so that they do not time out.
-    public void pingSynchronizingLearners() {
-        supervision.pingSynchronizingLearners();
-    }
-
     public void onPingReply(Learner learner, Map<SessionId, Integer> touched) {
         learner.onPingReply();
         if (learner.isBackup()) {
@@ -510,9 +487,5 @@ public final class Broadcast implements Upstream {
                 ? Long.MAX_VALUE
                 : pauseGrace.postpone(TimeUnit.MILLISECONDS.toNanos(expiry));
         return Math.min(Math.min(ping.atNanos(), expiryNanos), cleaner.wakeAtNanos());
-    }
-
-    private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

@@ -4,21 +4,27 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
+import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The links of a leader or observer master, with at most one for each server.
+/// The links of a leader or observer master, with at most one for each server. Pings the learners, and disconnects
+/// those that time out by ZooKeeper's limits.
 public final class ConnectedLearners {
-    private final ServerId self;
+    private final Settings settings;
+    private final History history;
     private final Membership membership;
     private final ReplicaClock clock;
     private final Outbox outbox;
@@ -27,7 +33,8 @@ public final class ConnectedLearners {
 
     /// @param onRemoved called when a learner that has sent its id is gone
     public ConnectedLearners(ServerContext context, Consumer<ServerId> onRemoved) {
-        self = context.settings().self();
+        settings = context.settings();
+        history = context.history();
         membership = context.membership();
         clock = context.clock();
         outbox = context.outbox();
@@ -35,7 +42,7 @@ public final class ConnectedLearners {
     }
 
     public void add(LinkId link) {
-        learners.put(link, new Learner(link, clock.nowNanos()));
+        learners.put(link, new Learner(link, outbox, clock.nowNanos()));
     }
 
     /// Null if the link is closed.
@@ -57,7 +64,7 @@ public final class ConnectedLearners {
     ///
     /// @return false if the learner was rejected
     public boolean identify(Learner learner, PeerMessage.LearnerInfo info) {
-        String rejection = learner.rejectionReason(info, self, membership.configurations());
+        String rejection = learner.rejectionReason(info, settings.self(), membership.configurations());
         if (rejection != null) {
             reject(learner, info.server(), rejection);
             return false;
@@ -73,10 +80,6 @@ public final class ConnectedLearners {
     public void reject(Learner learner, ServerId server, String reason) {
         outbox.warn("Rejected server %s: %s".formatted(server, reason));
         drop(learner);
-    }
-
-    public void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 
     public void drop(Learner learner) {
@@ -97,6 +100,68 @@ public final class ConnectedLearners {
     }
 
     public Status.Learners count() {
-        return Learner.count(all(), membership.config());
+        int followers = 0;
+        int nonVoting = 0;
+        Map<LinkId, ServerId> observing = new HashMap<>();
+        for (Learner learner : all()) {
+            ServerId server = learner.server();
+            if (learner.stage() != Learner.Stage.ACTIVE || server == null) {
+                continue;
+            }
+            if (learner.isObserver()) {
+                observing.put(learner.link(), server);
+            } else if (membership.config().isVoter(server)) {
+                followers++;
+            } else {
+                nonVoting++;
+            }
+        }
+        return new Status.Learners(learners.size(), followers, nonVoting, observing);
+    }
+
+    // ---- pings and timeouts
+
+    /// Pings the up-to-date learners, as only these answer every ping. Returns the ping's number for each link.
+    Map<LinkId, Long> ping() {
+        Map<LinkId, Long> pings = new LinkedHashMap<>();
+        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.lastLogged());
+        for (Learner learner : all()) {
+            if (learner.isAtLeast(Learner.Stage.ACTIVE)) {
+                learner.send(ping);
+                pings.put(learner.link(), learner.nextPingNumber());
+            }
+        }
+        return pings;
+    }
+
+    /// Pings the learners that are still synchronizing, so that they do not time out. They do not reply.
+    public void pingSynchronizing() {
+        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.lastLogged());
+        for (Learner learner : all()) {
+            if (learner.isAtLeast(Learner.Stage.SYNCHRONIZING) && !learner.isAtLeast(Learner.Stage.ACTIVE)) {
+                learner.send(ping);
+            }
+        }
+    }
+
+    /// Disconnects the learners that have sent nothing, or have not acknowledged a proposal, within the timeout.
+    ///
+    /// @param noun what the log calls a learner
+    void dropTimedOut(String noun) {
+        long syncLimit = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
+        long initLimit = syncLimit - clock.ticksNanos(settings.initLimitTicks());
+        for (Learner learner : List.copyOf(all())) {
+            boolean active = learner.isAtLeast(Learner.Stage.ACTIVE);
+            if (learner.isInactiveSince(active ? syncLimit : initLimit)) {
+                drop(learner, noun, "it has sent nothing within the timeout");
+            } else if (active && learner.lagsSince(syncLimit)) {
+                drop(learner, noun, "it has not acknowledged a proposal within syncLimit");
+            }
+        }
+    }
+
+    private void drop(Learner learner, String noun, String reason) {
+        outbox.warn("Closed the link to %s %s: %s".formatted(noun, learner.server(), reason));
+        drop(learner);
     }
 }

@@ -14,8 +14,8 @@ import io.quorate.zab.election.Election;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -125,7 +125,7 @@ public final class Electors {
     }
 
     private boolean canStillGetQuorum() {
-        Set<ServerId> servers = connected();
+        List<ServerId> servers = connected();
         membership.configurations().voterIds().stream()
                 .filter(voter -> election.isElectedBy(voter) && !lost.contains(voter))
                 .forEach(servers::add);
@@ -133,13 +133,10 @@ public final class Electors {
     }
 
     /// This server and its learners.
-    private Set<ServerId> connected() {
-        Set<ServerId> servers = new TreeSet<>(Set.of(settings.self()));
-        learners.stream()
-                .filter(learner -> learner.stage() != Learner.Stage.AWAITING_ADMISSION)
-                .map(Learner::server)
-                .filter(Objects::nonNull)
-                .forEach(servers::add);
+    private List<ServerId> connected() {
+        List<ServerId> servers =
+                Learner.servers(learners, learner -> learner.stage() != Learner.Stage.AWAITING_ADMISSION);
+        servers.add(settings.self());
         return servers;
     }
 }

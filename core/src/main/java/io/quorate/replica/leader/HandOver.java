@@ -4,7 +4,6 @@ import io.quorate.model.Invariant;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.replica.Effect;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.Membership;
@@ -122,7 +121,7 @@ public final class HandOver {
         outbox.explain(Sentence.of("hands over the leadership to %s: %s", chosen, reason));
         for (Learner learner : learners) {
             if (learner.takesPartInFailover()) {
-                outbox.emit(new Effect.SendToPeer(learner.link(), new PeerMessage.HandOver(chosen)));
+                learner.send(new PeerMessage.HandOver(chosen));
             }
         }
         onStarted.accept(chosen);

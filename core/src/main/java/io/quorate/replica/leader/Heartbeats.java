@@ -5,7 +5,6 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.replica.Effect;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.state.DiskWatchdog;
@@ -14,22 +13,19 @@ import io.quorate.replica.state.LeaderTimeout;
 import io.quorate.replica.state.ListeningTime;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Oracle;
-import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.replica.state.Silence;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Pings the learners that support failover several times per `leaderTimeoutMillis`, and notices as quickly when
-/// the leader has lost its quorum. For ZooKeeper's servers, only {@link LearnerSupervision} and `syncLimit` apply.
+/// the leader has lost its quorum. For ZooKeeper's servers, only {@link ConnectedLearners} and `syncLimit` apply.
 public final class Heartbeats {
     private final Settings settings;
     private final History history;
@@ -40,7 +36,6 @@ public final class Heartbeats {
     private final ListeningTime listening;
     private final LeaderTimeout leaderTimeout;
     private final Renewals renewals;
-    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final OutstandingProposals proposals;
     private final Collection<Learner> learners;
@@ -67,7 +62,6 @@ public final class Heartbeats {
         disk = context.disk();
         clock = context.clock();
         listening = context.listening();
-        outbox = context.outbox();
         this.pipeline = pipeline;
         this.proposals = proposals;
         learners = proposals.learners();
@@ -114,7 +108,7 @@ public final class Heartbeats {
         for (Learner learner : learners) {
             if (learner.getsHeartbeats() && intervalNanos < halfTickNanos()) {
                 learner.nextPingNumber();
-                outbox.emit(new Effect.SendToPeer(learner.link(), new PeerMessage.LeaderPing(history.lastLogged())));
+                learner.send(new PeerMessage.LeaderPing(history.lastLogged()));
             }
         }
         updateInSync();
@@ -126,11 +120,11 @@ public final class Heartbeats {
 
     /// A follower whose link has closed gets the timeout to reconnect, as a reconfiguration makes it do.
     private @Nullable Sentence checkQuorum() {
-        boolean connected = isQuorumWith(learner -> true);
+        boolean connected = proposals.isQuorumWith(learner -> true);
         if (connected) {
             withoutQuorum.restart();
         }
-        boolean lost = connected ? !isQuorumWith(learner -> !learner.isSilent()) : withoutQuorum.isTooLong();
+        boolean lost = connected ? !proposals.isQuorumWith(learner -> !learner.isSilent()) : withoutQuorum.isTooLong();
         isQuorumSilent = lost && connected;
         if (isQuorumSilent) {
             leaderTimeout.onSilence(null, quorumContactNanos);
@@ -157,7 +151,7 @@ public final class Heartbeats {
     /// @return the reason to step down, or null
     @Nullable
     public Sentence checkDeserted() {
-        if (!desertion.isRunning(clock.nowNanos()) || oracle.applies() || isQuorumWith(learner -> true)) {
+        if (!desertion.isRunning(clock.nowNanos()) || oracle.applies() || proposals.isQuorumWith(learner -> true)) {
             return null;
         }
         leaderTimeout.onSilence(null, quorumContactNanos);
@@ -166,25 +160,14 @@ public final class Heartbeats {
 
     /// No other leader was elected before this time, so no session can expire earlier than its timeout after it.
     private long lastQuorumContactNanos() {
-        if (isQuorumWith(learner -> false)) {
+        if (proposals.isQuorumWith(learner -> false)) {
             return clock.nowNanos();
         }
         return learners.stream()
                 .mapToLong(Learner::lastPacketNanos)
-                .filter(nanos -> isQuorumWith(learner -> learner.hasSentPacketSince(nanos)))
+                .filter(nanos -> proposals.isQuorumWith(learner -> learner.hasSentPacketSince(nanos)))
                 .max()
                 .orElse(Long.MIN_VALUE);
-    }
-
-    /// Whether this server and the synchronized learners that pass `filter` form a quorum.
-    public boolean isQuorumWith(Predicate<Learner> filter) {
-        List<ServerId> servers = new ArrayList<>(List.of(settings.self()));
-        for (Learner learner : learners) {
-            if (learner.server() != null && learner.isAtLeast(Learner.Stage.SYNCHRONIZED) && filter.test(learner)) {
-                servers.add(learner.server());
-            }
-        }
-        return proposals.quorumConfigs().isQuorum(servers);
     }
 
     /// The voters that keep up, in ascending order.
@@ -194,21 +177,17 @@ public final class Heartbeats {
 
     /// Finds the voters that keep up, and tells the learners if they have changed.
     public void updateInSync() {
-        Set<ServerId> voters = new TreeSet<>();
+        Set<ServerId> voters =
+                new TreeSet<>(Learner.servers(learners, learner -> !learner.isObserver() && keepsUp(learner)));
+        voters.removeIf(server -> !membership.config().isVoter(server));
         if (!disk.isTooSlowToLead()) {
             voters.add(settings.self());
-        }
-        for (Learner learner : learners) {
-            ServerId server = learner.server();
-            if (server != null && !learner.isObserver() && membership.config().isVoter(server) && keepsUp(learner)) {
-                voters.add(server);
-            }
         }
         inSync = List.copyOf(voters);
         for (Learner learner : learners) {
             if (learner.takesPartInFailover() && !learner.knownInSync().equals(inSync)) {
                 learner.setKnownInSync(inSync);
-                outbox.emit(new Effect.SendToPeer(learner.link(), new PeerMessage.InSync(inSync)));
+                learner.send(new PeerMessage.InSync(inSync));
             }
         }
     }

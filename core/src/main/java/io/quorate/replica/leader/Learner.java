@@ -7,15 +7,15 @@ import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
+import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
-import io.quorate.replica.Status;
+import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.Silence;
 import io.quorate.zab.quorum.Configurations;
-import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The state that a leader or observer master keeps for one connected learner.
@@ -50,6 +50,7 @@ public final class Learner {
     }
 
     private final LinkId link;
+    private final Outbox outbox;
     private @Nullable ServerId server;
     private boolean observer;
     private boolean supportsLongCounters;
@@ -84,30 +85,25 @@ public final class Learner {
     private long newestSentAtNanos;
     private long ackLatencyNanos = Long.MAX_VALUE;
 
-    public Learner(LinkId link, long nowNanos) {
+    public Learner(LinkId link, Outbox outbox, long nowNanos) {
         this.link = link;
+        this.outbox = outbox;
         lastPacketNanos = nowNanos;
     }
 
-    /// Counts a leader's learners for its status.
-    public static Status.Learners count(Collection<Learner> learners, EnsembleConfig config) {
-        int followers = 0;
-        int nonVoting = 0;
-        Map<LinkId, ServerId> observing = new HashMap<>();
+    /// The ids of the learners that pass `filter`, in a list that the caller may change.
+    static List<ServerId> servers(Collection<Learner> learners, Predicate<Learner> filter) {
+        List<ServerId> servers = new ArrayList<>();
         for (Learner learner : learners) {
-            ServerId server = learner.server();
-            if (learner.stage() != Stage.ACTIVE || server == null) {
-                continue;
-            }
-            if (learner.isObserver()) {
-                observing.put(learner.link(), server);
-            } else if (config.isVoter(server)) {
-                followers++;
-            } else {
-                nonVoting++;
+            if (learner.server != null && filter.test(learner)) {
+                servers.add(learner.server);
             }
         }
-        return new Status.Learners(learners.size(), followers, nonVoting, observing);
+        return servers;
+    }
+
+    public void send(PeerMessage.FromLeader message) {
+        outbox.emit(new Effect.SendToPeer(link, message));
     }
 
     public LinkId link() {

@@ -16,7 +16,6 @@ import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.synchronization.RecentTxns;
 import io.quorate.zab.synchronization.SyncPlan;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +31,16 @@ public final class LearnerSynchronizer {
     private final Membership membership;
     private final ReplicaClock clock;
     private final Outbox outbox;
-    private final Collection<Learner> learners;
+    private final ConnectedLearners learners;
     private final LearnerSyncThrottler throttler;
     private final UnfinishedSnapshots unfinished;
     private final Consumer<Learner> onCaughtUp;
     private final Consumer<Learner> retry;
-    private final Consumer<Learner> drop;
 
     /// @param onCaughtUp called when a learner has been sent all applied txns; must send the pending txns immediately
     /// @param retry called when a learner needs a different plan, which the next call of `start` chooses
     public LearnerSynchronizer(
-            ServerContext context,
-            Collection<Learner> learners,
-            Consumer<Learner> onCaughtUp,
-            Consumer<Learner> retry,
-            Consumer<Learner> drop) {
+            ServerContext context, ConnectedLearners learners, Consumer<Learner> onCaughtUp, Consumer<Learner> retry) {
         settings = context.settings();
         history = context.history();
         membership = context.membership();
@@ -55,9 +49,8 @@ public final class LearnerSynchronizer {
         this.learners = learners;
         this.onCaughtUp = onCaughtUp;
         this.retry = retry;
-        this.drop = drop;
         unfinished = new UnfinishedSnapshots(history, settings.guards().memoryLimitBytes());
-        throttler = new LearnerSyncThrottler(settings.peers().syncs(), learners);
+        throttler = new LearnerSyncThrottler(settings.peers().syncs(), learners.all());
     }
 
     /// Starts to synchronize the learner.
@@ -77,13 +70,13 @@ public final class LearnerSynchronizer {
         Zxid last = tree.zxid();
         switch (plan) {
             case SyncPlan.Diff(Zxid upTo, var missing) -> {
-                send(learner, new PeerMessage.Diff(upTo));
+                learner.send(new PeerMessage.Diff(upTo));
                 sendCommitted(learner, missing);
                 learner.syncDescription("diff of %d txns".formatted(missing.size()));
                 finish(learner, upTo);
             }
             case SyncPlan.Trunc(Zxid to, var missing) -> {
-                send(learner, new PeerMessage.Trunc(to));
+                learner.send(new PeerMessage.Trunc(to));
                 sendCommitted(learner, missing);
                 learner.syncDescription("trunc to %s and %d txns".formatted(to, missing.size()));
                 finish(learner, last);
@@ -97,7 +90,7 @@ public final class LearnerSynchronizer {
                         throttler.maxLogBytes(learner, tree)));
             }
             case SyncPlan.Replay(Zxid from, boolean truncates) -> {
-                send(learner, truncates ? new PeerMessage.Trunc(from) : new PeerMessage.Diff(last));
+                learner.send(truncates ? new PeerMessage.Trunc(from) : new PeerMessage.Diff(last));
                 learner.syncDescription(
                         (truncates ? "trunc to %s and the later txns" : "diff of the txns after %s").formatted(from)
                                 + " in the log files");
@@ -129,10 +122,10 @@ public final class LearnerSynchronizer {
     }
 
     private void sendSnapshot(Learner learner, Tree tree, SnapshotPart alreadyReceived) {
-        send(learner, new PeerMessage.Snap(tree.zxid(), alreadyReceived));
+        learner.send(new PeerMessage.Snap(tree.zxid(), alreadyReceived));
         outbox.emit(new Effect.SendSnapshot(learner.link(), tree.seal(), alreadyReceived));
         if (learner.supportsFailover() && settings.failover().holdsClients()) {
-            send(learner, new PeerMessage.LastMove(history.lastMove()));
+            learner.send(new PeerMessage.LastMove(history.lastMove()));
         }
         learner.markSnapshotSent();
         if (!learner.runsZooKeeper()) {
@@ -158,14 +151,14 @@ public final class LearnerSynchronizer {
 
     private void sendCommitted(Learner learner, List<LoggedTxn> txns) {
         for (LoggedTxn txn : txns) {
-            send(learner, new PeerMessage.Proposal(txn));
-            send(learner, new PeerMessage.Commit(txn.zxid()));
+            learner.send(new PeerMessage.Proposal(txn));
+            learner.send(new PeerMessage.Commit(txn.zxid()));
         }
     }
 
     /// Ends the synchronization. The learner must make the history durable and then acknowledge NEWLEADER.
     public void sendNewLeader(Learner learner, long epoch, EnsembleConfig config) {
-        send(learner, new PeerMessage.NewLeader(Zxid.startOf(epoch), config.text()));
+        learner.send(new PeerMessage.NewLeader(Zxid.startOf(epoch), config.text()));
         if (learner.server() != null) {
             outbox.emit(
                     new Effect.LearnerSynchronized(learner.server(), learner.syncDescription(), learner.syncedZxid()));
@@ -190,7 +183,7 @@ public final class LearnerSynchronizer {
                 throttler.markLogUnavailable(learner, learner.syncedZxid());
                 outbox.warn("Closed the link to server %s while sending it the missed txns: %s"
                         .formatted(learner.server(), reason));
-                drop.accept(learner);
+                learners.drop(learner);
             }
             case Event.LogSent ignored when catchingUp -> sendAfter(learner, learner.syncedZxid());
             case Event.LogReadEvent ignored -> {
@@ -219,21 +212,21 @@ public final class LearnerSynchronizer {
     /// A learner waits `initLimit` for the first packet. If the log search takes more than half of that, the
     /// learner gets a snapshot. A backup waits without limit and is pinged in the meantime.
     public void onTick() {
-        unfinished.expire(learners, clock.nowNanos());
-        Learner evicted = unfinished.evictIfTooLarge(learners);
+        unfinished.expire(learners.all(), clock.nowNanos());
+        Learner evicted = unfinished.evictIfTooLarge(learners.all());
         if (evicted != null) {
             outbox.warn("Closed the link to server %s: its snapshot does not fit into memory beside another one"
                     .formatted(evicted.server()));
-            drop.accept(evicted);
+            learners.drop(evicted);
         }
         long cutoffNanos = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks()) / 2;
-        for (Learner learner : List.copyOf(learners)) {
+        for (Learner learner : List.copyOf(learners.all())) {
             if (learner.stage() != Learner.Stage.SEARCHING_LOG || !learner.isInactiveSince(cutoffNanos)) {
                 continue;
             }
             if (learner.isBackup()) {
                 learner.onTransferProgress(clock.nowNanos());
-                send(learner, new PeerMessage.LeaderPing(history.lastLogged()));
+                learner.send(new PeerMessage.LeaderPing(history.lastLogged()));
             } else {
                 fallBackToSnapshot(learner, "the log files took too long to read");
             }
@@ -261,9 +254,5 @@ public final class LearnerSynchronizer {
         RecentTxns recent = history.recent();
         return history.appliedAndDurable().isAtMost(sent)
                 || (!recent.isEmpty() && recent.first().isAtMost(sent));
-    }
-
-    private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

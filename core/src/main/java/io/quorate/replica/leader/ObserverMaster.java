@@ -21,7 +21,6 @@ import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /// The part of a follower that serves observers, to take load off the leader. It synchronizes them, sends them
@@ -55,14 +54,9 @@ public final class ObserverMaster {
         this.pipeline = pipeline;
         this.leader = leader;
         observers = new ConnectedLearners(context, server -> {});
-        synchronizer = new LearnerSynchronizer(
-                context,
-                observers.all(),
-                this::finishSync,
-                observer -> {
-                    // startPendingSyncs retries after the next event.
-                },
-                observers::drop);
+        synchronizer = new LearnerSynchronizer(context, observers, this::finishSync, observer -> {
+            // startPendingSyncs retries after the next event.
+        });
     }
 
     /// Starts accepting observers. This server is synchronized with the leader of `epoch`.
@@ -129,8 +123,7 @@ public final class ObserverMaster {
             case PeerMessage.Revalidate request -> leader.revalidate(link, request);
             case PeerMessage.Forward request -> leader.forward(link, request);
             case PeerMessage.HandOverRequest ignored ->
-                observers.send(
-                        observer,
+                observer.send(
                         new PeerMessage.HandOverRefused("server %s is not the leader".formatted(settings.self())));
             case PeerMessage.Unrecognized(int type) ->
                 outbox.warn("Observer %s sent a packet of unknown type %d; the packet is ignored"
@@ -143,7 +136,7 @@ public final class ObserverMaster {
             observers.reject(observer, info.server(), "it is a follower, and an observer master serves only observers");
         } else if (observers.identify(observer, info)) {
             observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-            observers.send(observer, observer.leaderInfo(epoch, leader.capabilities(0)));
+            observer.send(observer.leaderInfo(epoch, leader.capabilities(0)));
         }
     }
 
@@ -173,7 +166,7 @@ public final class ObserverMaster {
     private void onAck(Learner observer, Zxid zxid) {
         if (observer.stage() == Learner.Stage.SYNCHRONIZING && zxid.equals(Zxid.startOf(epoch))) {
             observer.setStage(Learner.Stage.ACTIVE);
-            observers.send(observer, new PeerMessage.UpToDate());
+            observer.send(new PeerMessage.UpToDate());
         }
     }
 
@@ -197,7 +190,7 @@ public final class ObserverMaster {
                 newLeader == null ? new PeerMessage.Inform(txn) : new PeerMessage.InformAndActivate(txn, newLeader);
         for (Learner observer : observers.all()) {
             if (observer.isAtLeast(Learner.Stage.SYNCHRONIZING) && txn.zxid().isAfter(observer.syncedZxid())) {
-                observers.send(observer, inform);
+                observer.send(inform);
             }
         }
     }
@@ -237,21 +230,19 @@ public final class ObserverMaster {
         }
     }
 
-    /// Completes one sync for each entry of `origins`.
-    public void completeSyncs(List<LinkId> origins) {
-        for (int i = 0; i < origins.size(); i++) {
-            LinkId origin = origins.get(i);
-            if (origin.equals(RequestForwarding.LOCAL)) {
-                pipeline.onSyncsCompleted(1);
-            } else {
-                reply(origin, new PeerMessage.Synced());
-            }
+    /// Completes a sync of a local client or of an observer.
+    public void onSynced(LinkId origin) {
+        if (origin.equals(RequestForwarding.LOCAL)) {
+            pipeline.onSyncsCompleted(1);
+        } else {
+            reply(origin, new PeerMessage.Synced());
         }
     }
 
     private void reply(LinkId origin, PeerMessage.FromLeader reply) {
-        if (observers.get(origin) != null) {
-            outbox.emit(new Effect.SendToPeer(origin, reply));
+        Learner observer = observers.get(origin);
+        if (observer != null) {
+            observer.send(reply);
         }
     }
 
@@ -267,24 +258,12 @@ public final class ObserverMaster {
         nextPing.start(now, clock.ticksNanos(1) / 2);
         synchronizer.onTick();
         if (!wasPaused) {
-            dropTimedOutObservers();
+            observers.dropTimedOut("observer");
         }
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.tree().zxid());
         for (Learner observer : observers.all()) {
             if (observer.isAtLeast(Learner.Stage.SYNCHRONIZING)) {
-                observers.send(observer, ping);
-            }
-        }
-    }
-
-    private void dropTimedOutObservers() {
-        long syncCutoff = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
-        long initCutoff = syncCutoff - clock.ticksNanos(settings.initLimitTicks());
-        for (Learner observer : List.copyOf(observers.all())) {
-            if (observer.isInactiveSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? syncCutoff : initCutoff)) {
-                outbox.warn("Closed the link to observer %s: it has sent nothing within the timeout"
-                        .formatted(observer.server()));
-                observers.drop(observer);
+                observer.send(ping);
             }
         }
     }

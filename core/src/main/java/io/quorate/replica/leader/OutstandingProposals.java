@@ -6,11 +6,9 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.replica.Effect;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Oracle;
-import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Applied;
@@ -19,7 +17,9 @@ import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the leader's proposals, counts their acknowledgements and commits them. A reconfiguration is committed
@@ -30,7 +30,6 @@ public final class OutstandingProposals {
     private final Membership membership;
     private final Oracle oracle;
     private final ReplicaClock clock;
-    private final Outbox outbox;
     private final Collection<Learner> learners;
     private final Acks acks = new Acks();
 
@@ -52,7 +51,6 @@ public final class OutstandingProposals {
         membership = context.membership();
         oracle = context.oracle();
         clock = context.clock();
-        outbox = context.outbox();
         this.learners = learners;
     }
 
@@ -104,7 +102,7 @@ public final class OutstandingProposals {
     }
 
     private void sendProposal(Learner learner, PeerMessage.Proposal proposal) {
-        send(learner, proposal);
+        learner.send(proposal);
         if (!learner.isObserver()) {
             learner.onProposalSent(proposal.txn().zxid(), clock.nowNanos());
         }
@@ -121,7 +119,7 @@ public final class OutstandingProposals {
             }
             sendProposal(learner, new PeerMessage.Proposal(txn));
             if (isCommitted) {
-                send(learner, new PeerMessage.Commit(txn.zxid()));
+                learner.send(new PeerMessage.Commit(txn.zxid()));
             }
         }
     }
@@ -171,6 +169,14 @@ public final class OutstandingProposals {
                 : membership.configurations();
     }
 
+    /// Whether this server and the synchronized learners that pass `filter` form a quorum.
+    public boolean isQuorumWith(Predicate<Learner> filter) {
+        List<ServerId> servers = Learner.servers(
+                learners, learner -> learner.isAtLeast(Learner.Stage.SYNCHRONIZED) && filter.test(learner));
+        servers.add(self);
+        return quorumConfigs().isQuorum(servers);
+    }
+
     private boolean isSynchronizedVoter(Learner learner) {
         return learner.isAtLeast(Learner.Stage.SYNCHRONIZED)
                 && learner.server() != null
@@ -198,7 +204,7 @@ public final class OutstandingProposals {
         committed = txn.zxid();
         for (Learner learner : learners) {
             if (learner.isAtLeast(Learner.Stage.SYNCHRONIZING) && committed.isAfter(learner.syncedZxid())) {
-                send(learner, learner.isObserver() ? toObservers : toFollowers);
+                learner.send(learner.isObserver() ? toObservers : toFollowers);
             }
         }
     }
@@ -244,9 +250,5 @@ public final class OutstandingProposals {
     @Nullable
     public ServerId successor() {
         return successor != null && committed.isAtMost(history.tree().zxid()) ? successor : null;
-    }
-
-    private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.replica.leader;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// A follower that forwards a sync thereby confirms that it still follows this leader. With three servers, the
 /// two form a quorum and no ping is needed, which halves the latency between distant servers.
 final class PendingSyncs {
-    /// `from` is null for a client of the leader itself.
-    private record PendingSync(@Nullable LinkId from, Zxid after, long round) {}
+    /// `from` is {@link RequestForwarding#LOCAL} for a client of the leader itself.
+    private record PendingSync(LinkId from, Zxid after, long round) {}
 
     private final Supplier<Configurations> configurations;
     private final ServerId self;
@@ -50,7 +51,7 @@ final class PendingSyncs {
     /// @param from null for a client of the leader itself
     void add(@Nullable Learner from, Zxid lastProposed) {
         if (from == null) {
-            localSyncs.add(new PendingSync(null, lastProposed, roundsStarted + 1));
+            localSyncs.add(new PendingSync(RequestForwarding.LOCAL, lastProposed, roundsStarted + 1));
         } else {
             long before = learnerSyncs.isEmpty() ? 0 : learnerSyncs.getLast().round();
             boolean confirmed = isQuorum(List.of(from), learner -> learner.isAtLeast(Learner.Stage.ACTIVE));
@@ -109,13 +110,8 @@ final class PendingSyncs {
     }
 
     private boolean isQuorum(Collection<Learner> learners, Predicate<Learner> filter) {
-        List<ServerId> servers = new ArrayList<>();
+        List<ServerId> servers = Learner.servers(learners, filter);
         servers.add(self);
-        for (Learner learner : learners) {
-            if (learner.server() != null && filter.test(learner)) {
-                servers.add(learner.server());
-            }
-        }
         return configurations.get().isQuorum(servers);
     }
 
@@ -132,42 +128,32 @@ final class PendingSyncs {
     /// Removes the completed syncs of learners and returns their links, in order. All txns up to `committed` are
     /// committed.
     List<LinkId> completeForwarded(Zxid committed) {
-        return links(complete(learnerSyncs, committed));
+        return complete(learnerSyncs, committed);
     }
 
     /// Removes the syncs of learners that must complete before the commit of `next` is sent, and returns their links.
     List<LinkId> completeForwardedBefore(Zxid next) {
-        return links(completeBefore(learnerSyncs, next));
+        return completeBefore(learnerSyncs, next);
     }
 
-    private List<PendingSync> complete(ArrayDeque<PendingSync> syncs, Zxid reached) {
+    private List<LinkId> complete(ArrayDeque<PendingSync> syncs, Zxid reached) {
         return removeWhile(
                 syncs, sync -> sync.round() <= roundsConfirmed && sync.after().isAtMost(reached));
     }
 
-    private static List<PendingSync> completeBefore(ArrayDeque<PendingSync> syncs, Zxid next) {
+    private static List<LinkId> completeBefore(ArrayDeque<PendingSync> syncs, Zxid next) {
         return removeWhile(syncs, sync -> next.isAfter(sync.after()));
     }
 
     /// Runs after every event and for every txn, and the queue is usually empty.
-    private static List<PendingSync> removeWhile(ArrayDeque<PendingSync> syncs, Predicate<PendingSync> isDone) {
+    private static List<LinkId> removeWhile(ArrayDeque<PendingSync> syncs, Predicate<PendingSync> isDone) {
         if (syncs.isEmpty()) {
             return List.of();
         }
-        List<PendingSync> done = new ArrayList<>();
+        List<LinkId> done = new ArrayList<>();
         while (!syncs.isEmpty() && isDone.test(syncs.getFirst())) {
-            done.add(syncs.removeFirst());
+            done.add(syncs.removeFirst().from());
         }
         return done;
-    }
-
-    private static List<LinkId> links(List<PendingSync> done) {
-        List<LinkId> links = new ArrayList<>(done.size());
-        for (PendingSync sync : done) {
-            if (sync.from() != null) {
-                links.add(sync.from());
-            }
-        }
-        return links;
     }
 }

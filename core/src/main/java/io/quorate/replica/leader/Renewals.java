@@ -3,11 +3,9 @@ package io.quorate.replica.leader;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerMessage.Expiry;
-import io.quorate.replica.Effect;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.state.History;
-import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.ExpiryTable;
@@ -29,7 +27,6 @@ public final class Renewals {
     private final Settings settings;
     private final History history;
     private final ReplicaClock clock;
-    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final Collection<Learner> learners;
     private final PendingSyncs rounds;
@@ -51,7 +48,6 @@ public final class Renewals {
         history = context.history();
         inheritance = new Inheritance(context);
         clock = context.clock();
-        outbox = context.outbox();
         table = context.expiries();
         this.pipeline = pipeline;
         this.learners = learners;
@@ -142,7 +138,7 @@ public final class Renewals {
 
     private void sendTo(Learner learner, List<PeerMessage.Expiries> packets) {
         if (learner.keepsExpiries()) {
-            packets.forEach(packet -> outbox.emit(new Effect.SendToPeer(learner.link(), packet)));
+            packets.forEach(packet -> learner.send(packet));
         }
     }
 
@@ -162,7 +158,7 @@ public final class Renewals {
             if (from == null) {
                 pipeline.onRenewed();
             } else if (learners.contains(from)) {
-                outbox.emit(new Effect.SendToPeer(from.link(), new PeerMessage.Renewed()));
+                from.send(new PeerMessage.Renewed());
             }
             hasConfirmed = true;
         }

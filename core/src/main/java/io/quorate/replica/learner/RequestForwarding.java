@@ -3,16 +3,13 @@ package io.quorate.replica.learner;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerCapabilities;
-import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.clients.Upstream;
 import io.quorate.session.TouchTable;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -24,17 +21,12 @@ public final class RequestForwarding implements Upstream {
     /// The origin of requests from this server's own clients. No real link has this id.
     public static final LinkId LOCAL = new LinkId(0);
 
-    /// A sync that the leader has answered. It completes when the txn `committed` is applied on this server.
-    private record AnsweredSync(LinkId origin, Zxid committed) {}
-
     private final Consumer<PeerMessage.FromLearner> leader;
     private final TouchTable touched = new TouchTable();
     private final SessionMoves moves = new SessionMoves();
 
     /// The origins of the syncs that the leader has not answered, oldest first.
     private final ArrayDeque<LinkId> unansweredSyncs = new ArrayDeque<>();
-
-    private final ArrayDeque<AnsweredSync> answeredSyncs = new ArrayDeque<>();
 
     /// The origins of the reports that the leader has not confirmed, oldest first.
     private final ArrayDeque<LinkId> unconfirmedReports = new ArrayDeque<>();
@@ -50,8 +42,8 @@ public final class RequestForwarding implements Upstream {
     }
 
     @Override
-    public boolean supportsExtensions() {
-        return announced.has(Feature.EXTENSIONS);
+    public PeerCapabilities announced() {
+        return announced;
     }
 
     @Override
@@ -60,22 +52,7 @@ public final class RequestForwarding implements Upstream {
     }
 
     @Override
-    public int graceMillis() {
-        return announced.graceMillis();
-    }
-
-    @Override
-    public boolean logsSessionMoves() {
-        return announced.has(Feature.LOGGED_SESSION_MOVES);
-    }
-
-    @Override
     public boolean isRemote() {
-        return true;
-    }
-
-    @Override
-    public boolean acceptsWrites() {
         return true;
     }
 
@@ -155,35 +132,8 @@ public final class RequestForwarding implements Upstream {
         return unconfirmedReports.poll();
     }
 
-    /// The leader has answered the oldest sync. It had committed all txns up to `committed` before.
-    public void onSyncReply(Zxid committed) {
-        LinkId origin = unansweredSyncs.poll();
-        if (origin != null) {
-            answeredSyncs.add(new AnsweredSync(origin, committed));
-        }
-    }
-
-    /// Removes the syncs that are complete once `applied` is applied, and returns their origins in order.
-    public List<LinkId> completeSyncs(Zxid applied) {
-        if (answeredSyncs.isEmpty()) {
-            return List.of();
-        }
-        List<LinkId> done = new ArrayList<>();
-        while (!answeredSyncs.isEmpty() && answeredSyncs.getFirst().committed().isAtMost(applied)) {
-            done.add(answeredSyncs.removeFirst().origin());
-        }
-        return done;
-    }
-
-    /// Removes the syncs that must complete before `next` is applied, and returns their origins in order.
-    public List<LinkId> completeSyncsBefore(Zxid next) {
-        if (answeredSyncs.isEmpty()) {
-            return List.of();
-        }
-        List<LinkId> done = new ArrayList<>();
-        while (!answeredSyncs.isEmpty() && next.isAfter(answeredSyncs.getFirst().committed())) {
-            done.add(answeredSyncs.removeFirst().origin());
-        }
-        return done;
+    /// The leader has answered the oldest sync. Returns its origin; null if there was none.
+    public @Nullable LinkId onSyncReply() {
+        return unansweredSyncs.poll();
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// | --- | --- |
 /// | no quorum joins the new epoch in time, or can still join it | `Discovering`, `Establishing`, `Electors` |
 /// | a member has a higher epoch, or has lost the promise that the epoch rests on | `LearnerHandshakes` |
-/// | its quorum is silent or has left | `Heartbeats`; by ZooKeeper's limits, `LearnerSupervision` |
+/// | its quorum is silent or has left | `Heartbeats`; by ZooKeeper's limits, `Broadcast` |
 /// | it is a successor, and its disk is slow | `Establishing` |
 /// | its disk has stalled, and is far behind or needed for a quorum or a restore | `Established` |
 /// | it hands over: on request, for its disk, or at the end of its zxids | `HandOver` |

@@ -166,9 +166,7 @@ public final class Looking implements Role {
         }
         if (election.isSearching()) {
             giveUpWithoutQuorum();
-            return tryEnterReadOnly()
-                    ? new ReadOnly(settings, context.localSessions(), context.outbox(), pipeline, this)
-                    : this;
+            return tryEnterReadOnly() ? new ReadOnly(context, pipeline, this) : this;
         }
         // The winner may have failed, or may not be able to receive. Its electors may have failed or left.
         long patienceNanos = isHandOver

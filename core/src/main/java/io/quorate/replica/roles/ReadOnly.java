@@ -4,15 +4,15 @@ import io.quorate.model.Identity;
 import io.quorate.model.Invariant;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.NewSessions;
-import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.clients.Upstream;
-import io.quorate.replica.state.Outbox;
-import io.quorate.session.LocalSessions;
+import io.quorate.replica.state.ServerContext;
 import java.util.List;
 
 /// The role that serves read-only clients while the election continues.
@@ -20,23 +20,19 @@ import java.util.List;
 /// The replicated state does not change: new sessions are local, and writes and syncs are rejected. All
 /// connections are closed when a leader is found, so that clients reconnect in read-write mode.
 public final class ReadOnly implements Role, Upstream {
-    private final Settings settings;
-    private final LocalSessions localSessions;
-    private final Outbox outbox;
+    private final ServerContext context;
     private final RequestPipeline pipeline;
     private final Looking looking;
 
-    ReadOnly(Settings settings, LocalSessions localSessions, Outbox outbox, RequestPipeline pipeline, Looking looking) {
-        this.settings = settings;
-        this.localSessions = localSessions;
-        this.outbox = outbox;
+    ReadOnly(ServerContext context, RequestPipeline pipeline, Looking looking) {
+        this.context = context;
         this.pipeline = pipeline;
         this.looking = looking;
     }
 
     @Override
     public Role enter() {
-        outbox.emit(new Effect.StateChanged(ServerState.LOOKING, "looking - read-only"));
+        context.outbox().emit(new Effect.StateChanged(ServerState.LOOKING, "looking - read-only"));
         // Held clients must reconnect to learn that the server is read-only.
         pipeline.close();
         pipeline.open(this);
@@ -52,9 +48,9 @@ public final class ReadOnly implements Role, Upstream {
     @Override
     public void leave() {
         pipeline.close();
-        if (settings.service().newSessions() == NewSessions.GLOBAL) {
+        if (context.settings().service().newSessions() == NewSessions.GLOBAL) {
             // Local sessions are disabled, so they exist only in read-only mode.
-            localSessions.clear();
+            context.localSessions().clear();
         }
         looking.leave();
     }
@@ -75,11 +71,6 @@ public final class ReadOnly implements Role, Upstream {
     }
 
     // ---- Upstream without a leader
-
-    @Override
-    public boolean isRemote() {
-        return false;
-    }
 
     @Override
     public boolean acceptsWrites() {
@@ -103,23 +94,13 @@ public final class ReadOnly implements Role, Upstream {
 
     /// Extension writes are rejected like all other writes, not treated as unknown operations.
     @Override
-    public boolean supportsExtensions() {
-        return true;
-    }
-
-    @Override
-    public boolean logsSessionMoves() {
-        return false;
+    public PeerCapabilities announced() {
+        return PeerCapabilities.of(Feature.EXTENSIONS);
     }
 
     @Override
     public void touch(SessionId session, int timeoutMillis) {
         // There is no leader to track global sessions.
-    }
-
-    @Override
-    public int graceMillis() {
-        return 0;
     }
 
     @Override

@@ -92,25 +92,23 @@ public final class Replica {
         if (tree.znodeCount() < LARGE_TREE || !pipeline.isServing()) {
             return;
         }
-        List<String> read = new ArrayList<>(events.size());
-        List<String> written = new ArrayList<>();
+        // Writes use the prepared tree, not this one, but they also benefit once the memory is cached.
+        List<String> paths = new ArrayList<>(events.size());
         for (Event event : events) {
             if (event instanceof Event.ClientRequest next) {
                 switch (next.request()) {
-                    case Request.Watchable(var op, String path, boolean watch) when path != null -> read.add(path);
-                    case Request.PathOnly(var op, String path) when path != null -> read.add(path);
-                    case Request.SetData(String path, var data, int version) when path != null -> written.add(path);
-                    case Request.Delete(String path, int version) when path != null -> written.add(path);
+                    case Request.Watchable(var op, String path, boolean watch) when path != null -> paths.add(path);
+                    case Request.PathOnly(var op, String path) when path != null -> paths.add(path);
+                    case Request.SetData(String path, var data, int version) when path != null -> paths.add(path);
+                    case Request.Delete(String path, int version) when path != null -> paths.add(path);
                     default -> {
                         // The request needs no znode, or several.
                     }
                 }
             }
         }
-        // Writes use the prepared tree, not this one, but they also benefit once the memory is cached.
-        read.addAll(written);
-        if (read.size() > 1) {
-            tree.lookAhead(read);
+        if (paths.size() > 1) {
+            tree.lookAhead(paths);
         }
     }
 
@@ -140,7 +138,7 @@ public final class Replica {
             return false;
         }
         if (event instanceof Event.ClientRequest request) {
-            pipeline.onRequest(request.connection(), request.xid(), request.request());
+            pipeline.onRequest(request);
             return true;
         }
         return role.handleRoutine(event);
@@ -174,8 +172,7 @@ public final class Replica {
                 pipeline.onTick();
             }
             case Event.ClientHandshake handshake -> pipeline.onHandshake(handshake);
-            case Event.ClientRequest(var connection, int xid, var request) ->
-                pipeline.onRequest(connection, xid, request);
+            case Event.ClientRequest request -> pipeline.onRequest(request);
             case Event.SaslEvaluated evaluated -> pipeline.onSaslEvaluated(evaluated);
             case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
             case Event.NotificationReceived received -> onNotification(received);

@@ -13,12 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /// What the servers tell each other in their {@link PeerReport}s: the latest recovery, the former members, who is
 /// rejoining, and the memory limits. Each server passes on the first two, so that one survivor is enough to know them.
 public final class Members {
     /// Bounds the memory for non-members, because any peer can claim any server id.
     private static final int MAX_NON_MEMBERS = 100;
+
+    /// The time of a backup that is further in the future comes from a wrong clock, and would hide all later backups.
+    private static final long MAX_SKEW_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private final ServerId self;
     private final GuardSettings guards;
@@ -117,8 +121,12 @@ public final class Members {
         return lastBackupMillis;
     }
 
+    /// @param takenMillis 0 for none
     void onBackup(long takenMillis, long nowMillis) {
-        lastBackupMillis = LastBackup.later(lastBackupMillis, takenMillis, nowMillis);
+        long latest = nowMillis + MAX_SKEW_MILLIS;
+        if (takenMillis > 0 && takenMillis <= latest && (takenMillis > lastBackupMillis || lastBackupMillis > latest)) {
+            lastBackupMillis = takenMillis;
+        }
     }
 
     long joinedMillis() {

@@ -17,6 +17,7 @@ import io.quorate.zab.quorum.Configurations;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Whether this server may vote. It loses that right with its data, and regains it with a leader's history. The
@@ -47,6 +48,9 @@ public final class Standing {
         SUPPORT,
         NONE
     }
+
+    /// Each new time is written to disk on every voter, so a backup that keeps following counts only this often.
+    private static final long FOLLOWING_BACKUP_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private final ServerId self;
     private final History history;
@@ -107,10 +111,6 @@ public final class Standing {
 
     public Right right() {
         return right;
-    }
-
-    public Rejoin reason() {
-        return reason;
     }
 
     public Rollbacks rollbacks() {
@@ -210,7 +210,7 @@ public final class Standing {
     ///
     /// @param isRepeated whether it keeps following, and has been counted before
     public void onBackup(boolean isRepeated) {
-        if (!isRepeated || !LastBackup.isRecent(members.lastBackupMillis(), clock.wallMillis())) {
+        if (!isRepeated || Math.abs(clock.wallMillis() - members.lastBackupMillis()) >= FOLLOWING_BACKUP_MILLIS) {
             members.onBackup(clock.wallMillis(), clock.wallMillis());
             publish();
         }

@@ -276,7 +276,7 @@ public final class Election {
         } else if (resend.isDue(nowNanos)) {
             resendIntervalNanos = backoff.after(resendIntervalNanos);
             resend.start(nowNanos, resendIntervalNanos);
-            sendToVoters(proposal);
+            sendToVoters(currentProposal());
         }
     }
 
@@ -303,11 +303,11 @@ public final class Election {
                 "no longer votes for itself: servers without the new configuration may elect another leader"));
         candidacy.end(nowNanos);
         initial = new Vote(NO_CANDIDATE, initial.zxid(), round, initial.peerEpoch());
-        startNewRound(nowNanos);
+        startRoundAfter(round, nowNanos);
     }
 
-    private void startNewRound(long nowNanos) {
-        enterRound(round + 1);
+    private void startRoundAfter(long lastRound, long nowNanos) {
+        enterRound(lastRound + 1);
         propose(initial);
         countVotes(nowNanos);
     }
@@ -334,23 +334,20 @@ public final class Election {
             return;
         }
         if (notification.suspectsLeader()) {
-            output.send(from, notification(ServerState.LOOKING, proposal));
+            output.send(from, currentProposal());
             return;
         }
-        if (!configurations.isVoter(notification.vote().leader())) {
-            if (notification.vote().leader().equals(NO_CANDIDATE)
-                    && proposal.leader().equals(from)) {
-                output.explain(Sentence.of("%s is no longer a candidate: starts a new round", from));
-                startNewRound(nowNanos);
-            } else {
-                answerSupporter(from, notification);
-                countVotes(nowNanos);
-            }
-            return;
-        }
-        if (notification.report().rejoining() && proposal.leader().equals(from)) {
+        ServerId candidate = notification.vote().leader();
+        boolean hasWithdrawn =
+                configurations.isVoter(candidate) ? notification.report().rejoining() : candidate.equals(NO_CANDIDATE);
+        if (hasWithdrawn && proposal.leader().equals(from)) {
             output.explain(Sentence.of("%s is no longer a candidate: starts a new round", from));
-            startNewRound(nowNanos);
+            startRoundAfter(round, nowNanos);
+            return;
+        }
+        if (!configurations.isVoter(candidate)) {
+            answerSupporter(from, notification);
+            countVotes(nowNanos);
             return;
         }
         if (notification.report().rejoining() && notification.state() != ServerState.LOOKING) {
@@ -373,7 +370,7 @@ public final class Election {
                 && notification.state() == ServerState.LOOKING
                 && proposal.leader().equals(self)
                 && mayVote()) {
-            output.send(from, notification(ServerState.LOOKING, proposal));
+            output.send(from, currentProposal());
         }
     }
 
@@ -406,9 +403,7 @@ public final class Election {
             // The vote has a zxid from before this server's log was truncated. It must not be elected with that zxid.
             output.explain(
                     Sentence.of("received a vote for itself with a zxid that it no longer has: starts a new round"));
-            enterRound(Math.max(round, vote.round()) + 1);
-            propose(initial);
-            countVotes(nowNanos);
+            startRoundAfter(Math.max(round, vote.round()), nowNanos);
             return;
         }
         boolean joins = vote.round() != round;
@@ -425,7 +420,7 @@ public final class Election {
             propose(switchTo(received, proposal));
         } else if ((earlier == null || earlier.state() != ServerState.LOOKING) && isBetter(proposal, vote)) {
             // The sender may have missed this server's vote while it still had a leader.
-            output.send(received.from(), notification(ServerState.LOOKING, proposal));
+            output.send(received.from(), currentProposal());
         }
         countVotes(nowNanos);
     }
@@ -442,7 +437,7 @@ public final class Election {
     /// that two senders in different rounds cannot keep it busy.
     private boolean joinsLowerRound(ServerId from, long nowNanos) {
         if (!initial.leader().equals(NO_CANDIDATE)) {
-            output.send(from, notification(ServerState.LOOKING, proposal));
+            output.send(from, currentProposal());
             return false;
         }
         if (lowerRoundPause.isRunning(nowNanos)) {
@@ -491,11 +486,7 @@ public final class Election {
 
     private void propose(Vote vote) {
         proposal = vote;
-        sendToVoters(vote);
-    }
-
-    private void sendToVoters(Vote vote) {
-        sendToVoters(notification(ServerState.LOOKING, vote));
+        sendToVoters(currentProposal());
     }
 
     private void sendToVoters(ElectionNotification notification) {
@@ -567,6 +558,10 @@ public final class Election {
     private ElectionNotification notification(ServerState senderState, Vote vote) {
         return new ElectionNotification(
                 senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), capabilities, false, report);
+    }
+
+    private ElectionNotification currentProposal() {
+        return notification(ServerState.LOOKING, proposal);
     }
 
     private static Vote withRound(Vote vote, long round) {

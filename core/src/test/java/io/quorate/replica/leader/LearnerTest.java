@@ -7,11 +7,12 @@ import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.state.Outbox;
 import org.junit.jupiter.api.Test;
 
 class LearnerTest {
     private static PeerMessage.LeaderInfo leaderInfo(int protocolVersion) {
-        Learner learner = new Learner(new LinkId(1), 0);
+        Learner learner = new Learner(new LinkId(1), new Outbox(), 0);
         learner.onLearnerInfo(new PeerMessage.LearnerInfo(false, 6, new ServerId(1), protocolVersion, 0));
         return learner.leaderInfo(7, PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER));
     }

@@ -6,6 +6,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.state.Outbox;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ class PendingSyncsTest {
     }
 
     private Learner learner(boolean observes, int server, int link) {
-        Learner learner = new Learner(new LinkId(link), 0);
+        Learner learner = new Learner(new LinkId(link), new Outbox(), 0);
         learner.onLearnerInfo(
                 new PeerMessage.LearnerInfo(observes, 0, new ServerId(server), Learner.PROTOCOL_VERSION, 0));
         learner.setStage(Learner.Stage.ACTIVE);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// An epoch file that is cut short within its number looks like a file that ZooKeeper has written.
 class CutEpochTest {
     private static final Effect.SaveRoster SAVE_ROSTER =
-            new Effect.SaveRoster(new Roster(0, Set.of(new ServerId(1)), Map.of(), 1234));
+            new Effect.SaveRoster(new Roster(0, Set.of(new ServerId(1)), Map.of(), 1234, 0, 0));
 
     private final MemoryDirectory server = new MemoryDirectory();
 

@@ -33,7 +33,7 @@ class SetAsideTest {
     private static final Path LOGS = Path.of("/logs/version-2");
     private static final Path NEWEST_LOG = LOGS.resolve("log.100000004");
     private static final Roster ROSTER =
-            new Roster(7, Set.of(new ServerId(1), new ServerId(3)), Map.of(new ServerId(3), 1L << 33), 1234);
+            new Roster(7, Set.of(new ServerId(1), new ServerId(3)), Map.of(new ServerId(3), 1L << 33), 1234, 0, 0);
 
     private FaultyDisk disk = new FaultyDisk();
     private StorageSettings settings = MemoryDirectory.settings(true, false);

@@ -5,6 +5,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.LinkId;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.leader.ObserverMaster;
 import io.quorate.replica.learner.DigestCheck;
@@ -27,6 +28,7 @@ final class CommittedTxns {
     private final DigestCheck digests;
     private final Consumer<Sentence> onMismatch;
     private final AfterTxn revalidations = new AfterTxn();
+    private final AfterTxn syncs = new AfterTxn();
 
     /// @param onMismatch called with the reason if the tree differs from the leader's
     CommittedTxns(
@@ -58,6 +60,14 @@ final class CommittedTxns {
         }
     }
 
+    /// The leader has answered the oldest sync. It had committed all txns up to `committed` before.
+    void onSyncReply(Zxid committed) {
+        LinkId origin = forwarding.onSyncReply();
+        if (origin != null) {
+            syncs.add(committed, () -> observers.onSynced(origin));
+        }
+    }
+
     /// Applies the txns up to `committed`.
     void apply(Zxid committed) {
         history.apply(committed, this::beforeApplying, this::onApplied);
@@ -66,13 +76,13 @@ final class CommittedTxns {
     /// Passes on the replies that wait for no further txn.
     void releaseReplies() {
         revalidations.runUpTo(history.tree().zxid());
-        observers.completeSyncs(forwarding.completeSyncs(history.tree().zxid()));
+        syncs.runUpTo(history.tree().zxid());
     }
 
     /// Earlier syncs complete before a later write becomes visible.
     private void beforeApplying(Zxid next) {
         revalidations.runBefore(next);
-        observers.completeSyncs(forwarding.completeSyncsBefore(next));
+        syncs.runBefore(next);
     }
 
     private void onApplied(LoggedTxn txn, Applied applied) {

@@ -66,7 +66,7 @@ public final class Replicating extends LoggingPhase {
             }
             case PeerMessage.Revalidated(SessionId session, boolean valid) ->
                 committedTxns.onRevalidated(session, valid, proposals.committed());
-            case PeerMessage.Synced ignored -> forwarding.onSyncReply(proposals.committed());
+            case PeerMessage.Synced ignored -> committedTxns.onSyncReply(proposals.committed());
             case PeerMessage.Renewed ignored -> observers.onRenewed();
             case PeerMessage.Expiries expiries -> context.expiries().apply(expiries);
             case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;

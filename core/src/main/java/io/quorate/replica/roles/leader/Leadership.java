@@ -48,7 +48,7 @@ public final class Leadership {
                 context.history().lastLogged());
         learners = new ConnectedLearners(context, this::onLearnerRemoved);
         proposals = new OutstandingProposals(context, learners.all());
-        broadcast = new Broadcast(context, pipeline, proposals, learners::drop);
+        broadcast = new Broadcast(context, pipeline, proposals, learners);
         heartbeats = new Heartbeats(context, pipeline, proposals, broadcast.renewals());
         handshakes = new LearnerHandshakes(this);
         phase = new Discovering(this, patienceNanos, isSuccessor);
@@ -142,7 +142,7 @@ public final class Leadership {
             case PeerMessage.HandOverRequest(ServerId wanted) -> {
                 String refusal = phase.requestHandOver(wanted);
                 if (refusal != null) {
-                    learners.send(learner, new PeerMessage.HandOverRefused(refusal));
+                    learner.send(new PeerMessage.HandOverRefused(refusal));
                 }
             }
             case PeerMessage.Unrecognized(int type) -> ignore(learner, "sent a packet of unknown type " + type);

@@ -35,9 +35,8 @@ final class LearnerHandshakes {
         learners = leadership.learners;
         discovery = leadership.discovery;
         proposals = leadership.proposals;
-        admissions = new Admissions(context, learners.all(), leadership.heartbeats);
-        synchronizer = new LearnerSynchronizer(
-                context, learners.all(), this::sendNewLeader, this::synchronize, learners::drop);
+        admissions = new Admissions(context, proposals);
+        synchronizer = new LearnerSynchronizer(context, learners, this::sendNewLeader, this::synchronize);
     }
 
     // ---- discovery
@@ -87,7 +86,7 @@ final class LearnerHandshakes {
     void sendLeaderInfo(Learner learner) {
         learner.setStage(Learner.Stage.EPOCH_PROPOSED);
         int timeoutMillis = context.settings().failover().leaderTimeoutMillis();
-        learners.send(learner, learner.leaderInfo(discovery.epoch(), leadership.broadcast.capabilities(timeoutMillis)));
+        learner.send(learner.leaderInfo(discovery.epoch(), leadership.broadcast.capabilities(timeoutMillis)));
     }
 
     void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {
@@ -144,7 +143,7 @@ final class LearnerHandshakes {
                 learner.setStage(Learner.Stage.ACTIVE);
                 // Proposals were queued behind the synchronization, so their timeout starts now.
                 learner.onTransferProgress(context.clock().nowNanos());
-                learners.send(learner, new PeerMessage.UpToDate());
+                learner.send(new PeerMessage.UpToDate());
                 leadership.heartbeats.onUpToDate(learner);
                 leadership.broadcast.renewals().onUpToDate(learner);
             }

@@ -61,7 +61,7 @@ public final class Serving extends Established {
     /// passed once.
     private boolean hasRecentQuorumContact() {
         long recently = clock.nowNanos() - clock.ticksNanos(1);
-        return heartbeats.isQuorumWith(learner -> learner.hasSentPacketSince(recently));
+        return leadership.proposals.isQuorumWith(learner -> learner.hasSentPacketSince(recently));
     }
 
     @Override

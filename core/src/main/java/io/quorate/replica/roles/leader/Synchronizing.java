@@ -79,7 +79,7 @@ final class Synchronizing extends Establishing {
     }
 
     private void ping() {
-        leadership.broadcast.pingSynchronizingLearners();
+        leadership.learners.pingSynchronizing();
         nextPing.start(clock.nowNanos(), clock.ticksNanos(1) / 2);
     }
 

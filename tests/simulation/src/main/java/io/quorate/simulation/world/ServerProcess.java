@@ -20,6 +20,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
 import io.quorate.replica.SnapshotLimits;
 import io.quorate.replica.SyncLimits;
+import io.quorate.replica.TxnLimits;
 import io.quorate.replica.roles.Replica;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
@@ -137,20 +138,21 @@ final class ServerProcess {
                 setting.maxSessionTimeoutMillis(),
                 new SnapshotLimits(setting.snapCount(), setting.snapSizeBytes()),
                 setting.recentTxns(),
-                WriteContext.DEFAULT_MAX_TXN_BYTES,
+                Settings.MIN_TXN_CACHE_BYTES,
+                // The txns are small, so with the real limit no disk would ever be far behind.
+                256L * setting.recentTxns(),
+                TxnLimits.uniform(WriteContext.DEFAULT_MAX_TXN_BYTES),
                 setting.service(),
                 AUTHENTICATION,
                 new WriteSettings(
                         true, true, setting.extensions(), true, setting.others().maxDepth()),
                 new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS),
                 new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
+                setting.failover(),
+                new GuardSettings(
+                        setting.guards().healsFromPeers(), machine.memoryLimitBytes(), machine.memoryLimitBytes()),
                 machine.random().nextLong());
-        GuardSettings guards = new GuardSettings(
-                setting.guards().healsFromPeers(), machine.memoryLimitBytes(), machine.memoryLimitBytes());
         long startMillis = directory.recordStart(machine.clock().wallMillis());
-        // The txns are small, so with the real limit no disk would ever be far behind.
-        long maxBacklogBytes = 256L * setting.recentTxns();
-        settings = settings.with(setting.failover()).with(guards).withMaxBacklogBytes(maxBacklogBytes);
         Replica replica = new Replica(settings, configurations, recovered, startMillis);
         return new ServerProcess(
                 world, machine, new ServerLogic.QuorateReplica(replica), directory, recovered, configurations);

@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -233,7 +234,7 @@ final class ModelLeader implements ModelRole {
                 : history.tree().zxid();
         send(learner, sync.begin());
         if (sync.begin() instanceof PeerMessage.Snap) {
-            server.emit(new Effect.SendSnapshot(learner.link, history.tree()));
+            server.emit(new Effect.SendSnapshot(learner.link, history.tree(), SnapshotPart.NONE));
         }
         for (LoggedTxn txn : sync.txns()) {
             send(learner, new PeerMessage.Proposal(txn));

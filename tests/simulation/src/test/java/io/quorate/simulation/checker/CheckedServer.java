@@ -19,6 +19,8 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
+import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.MembershipSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
@@ -26,6 +28,7 @@ import io.quorate.replica.ServiceSettings;
 import io.quorate.replica.Settings;
 import io.quorate.replica.SnapshotLimits;
 import io.quorate.replica.Status;
+import io.quorate.replica.TxnLimits;
 import io.quorate.replica.roles.Replica;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.world.ServerView;
@@ -108,12 +111,16 @@ final class CheckedServer implements ServerView {
                 20 * TICK_MILLIS,
                 SnapshotLimits.txns(100),
                 500,
-                WriteContext.DEFAULT_MAX_TXN_BYTES,
+                Settings.MIN_TXN_CACHE_BYTES,
+                Settings.MIN_TXN_CACHE_BYTES,
+                TxnLimits.uniform(WriteContext.DEFAULT_MAX_TXN_BYTES),
                 ServiceSettings.DEFAULT,
                 AuthSettings.DEFAULT,
                 new WriteSettings(true, true),
                 CleanerSettings.DEFAULT,
                 MembershipSettings.DEFAULT,
+                FailoverSettings.OFF,
+                GuardSettings.OFF,
                 1);
         return new Replica(settings, Configurations.of(new EnsembleConfig(members, 0)), recovered, 1_000_000);
     }

@@ -9,6 +9,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
@@ -177,7 +178,7 @@ class TreeCheckerTest {
         CheckedServer server = with(txns.tree(), List.of(), all);
         Tree wrong = replayed(first, second, other(third, Txns.setData("/none", 1)));
         Effect take = new Effect.TakeSnapshot(wrong);
-        Effect send = new Effect.SendSnapshot(new LinkId(1), wrong);
+        Effect send = new Effect.SendSnapshot(new LinkId(1), wrong, SnapshotPart.NONE);
         Effect install = new Effect.InstallSnapshot(wrong);
         assertViolates(Guarantee.I_SNAPSHOT, () -> server.checker.stepped(server, ANY, List.of(take)));
         assertViolates(Guarantee.I_SNAPSHOT, () -> server.checker.stepped(server, ANY, List.of(send)));

@@ -21,44 +21,48 @@ import io.quorate.replica.Status;
 import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.tree.Quota;
 import java.lang.management.ManagementFactory;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /// Collects all metrics of a server under ZooKeeper's names, for `mntr`, the HTTP command `monitor` and Prometheus.
 public final class Monitor {
-    private final Map<String, Object> values = new LinkedHashMap<>();
+    /// The key of a series without a label.
+    static final String NO_KEY = "";
+
+    /// Also has a series without a key, as in release 0.1.0. `mntr` shows the total there. For Prometheus it is
+    /// empty: a query that sums all series would count the total twice.
+    private static final String QUEUE_SIZES = "learner_handler_qp_size";
+
+    private final Map<String, Map<String, Object>> values = new LinkedHashMap<>();
 
     private Monitor() {}
 
     /// Returns one entry per line of `mntr`. The values are `String`s, `Long`s and `Double`s.
     public static Map<String, Object> lines(ServerStats stats, Connections connections) {
         Map<String, Object> lines = new LinkedHashMap<>();
-        values(stats, connections).forEach((name, value) -> {
-            if (value instanceof Summary summary) {
-                summary.emit(name, lines::put);
-            } else if (value instanceof SummarySet set) {
-                set.members().forEach((key, summary) -> summary.emit(key + "_" + name, lines::put));
-                if (set.alsoWithoutKey()) {
-                    set.total().emit(name, lines::put);
-                }
-            } else if (value instanceof NumberSet(var members, var unused)) {
-                members.forEach((key, number) -> lines.put(key + "_" + name, number));
-            } else if (value instanceof Total(long total)) {
-                lines.put(name, total);
-            } else {
-                lines.put(name, value);
-            }
-        });
+        values(stats, connections)
+                .forEach((name, series) -> series.forEach((key, value) -> {
+                    String line = key.equals(NO_KEY) ? name : key + "_" + name;
+                    switch (value) {
+                        case Summary summary -> summary.emit(line, lines::put);
+                        case Total(long total) -> lines.put(line, total);
+                        default -> lines.put(line, value);
+                    }
+                }));
+        Summary.ofSizes(Distribution.of(stats.learnerTimes().queuedPackets().values()))
+                .emit(QUEUE_SIZES, lines::put);
         return lines;
     }
 
-    /// Like {@link #lines}, but keeps related numbers together as {@link Summary}, {@link SummarySet} or
-    /// {@link NumberSet}, and counters as {@link Total}.
-    static Map<String, Object> values(ServerStats stats, Connections connections) {
+    /// Returns the series of each metric, by key. A series is a `String`, a `Number`, a {@link Total} or a
+    /// {@link Summary}.
+    static Map<String, Map<String, Object>> values(ServerStats stats, Connections connections) {
         Monitor monitor = new Monitor();
         Status status = stats.status();
         monitor.put("version", stats.version());
@@ -72,9 +76,8 @@ public final class Monitor {
         monitor.server(stats, connections);
         monitor.clients(connections);
         monitor.data(status);
-        ServerStats.Membership member = stats.configured().member();
-        if (member != null) {
-            monitor.put("quorum_size", stats.status().voters());
+        if (!status.standalone()) {
+            monitor.put("quorum_size", status.voters());
             monitor.failover(stats, status);
         }
         if (status.state() == ServerState.LEADING && !status.standalone()) {
@@ -85,9 +88,10 @@ public final class Monitor {
         }
         monitor.measured(stats, connections);
         monitor.quotas(stats.quotas());
-        monitor.put(
+        monitor.putEach(
                 "quota_exceeded_error_per_namespace",
-                new NumberSet(stats.measurements().quotaRejections().snapshot(), true));
+                stats.measurements().quotaRejections().snapshot(),
+                Total::new);
         monitor.conditions(stats);
         monitor.memory(status.memory());
         monitor.disk(stats.diskCondition());
@@ -97,7 +101,7 @@ public final class Monitor {
 
     /// Returns the subset of {@link #values} that includes all measured summaries. It queries neither the tree
     /// nor the operating system.
-    static Map<String, Object> summaries(ServerStats stats, Connections connections) {
+    static Map<String, Map<String, Object>> summaries(ServerStats stats, Connections connections) {
         Monitor monitor = new Monitor();
         monitor.clients(connections);
         monitor.measured(stats, connections);
@@ -108,7 +112,7 @@ public final class Monitor {
         connections
                 .counters()
                 .forEach((name, value) ->
-                        put(name, value instanceof Distribution sizes ? new Summary(sizes, Metric.Kind.SIZES) : value));
+                        put(name, value instanceof Distribution sizes ? Summary.ofSizes(sizes) : value));
     }
 
     private void server(ServerStats stats, Connections connections) {
@@ -148,7 +152,7 @@ public final class Monitor {
                 voters.put(Long.toString(peer.id()), status.inSync().contains(new ServerId(peer.id())) ? 1L : 0L);
             }
         }
-        put("voter_in_sync", new NumberSet(voters, false));
+        putEach("voter_in_sync", voters);
     }
 
     private void leader(ServerStats stats, Status status) {
@@ -165,8 +169,8 @@ public final class Monitor {
 
     private void measured(ServerStats stats, Connections connections) {
         Measurements measurements = stats.measurements();
-        put("readlatency", new Summary(connections.latency(false), Metric.Kind.TIMES_WITH_QUANTILES));
-        put("updatelatency", new Summary(connections.latency(true), Metric.Kind.TIMES_WITH_QUANTILES));
+        put("readlatency", Summary.withQuantiles(connections.latency(false)));
+        put("updatelatency", Summary.withQuantiles(connections.latency(true)));
         for (Metric metric : Metric.values()) {
             if (metric.kind() == Metric.Kind.COUNTER) {
                 put(metric.toString(), new Total(measurements.countOf(metric)));
@@ -174,23 +178,35 @@ public final class Monitor {
                 put(metric.toString(), new Summary(measurements.distributionOf(metric), metric.kind()));
             }
         }
-        put("read_per_namespace", SummarySet.ofSizes(stats.reads().namespaces()));
-        put("write_per_namespace", SummarySet.ofSizes(stats.writes().namespaces()));
+        putEach("read_per_namespace", stats.reads().namespaces(), Summary::ofSizes);
+        putEach("write_per_namespace", stats.writes().namespaces(), Summary::ofSizes);
         learners(stats.learnerTimes());
     }
 
     private void learners(LearnerTimes times) {
-        put("learner_handler_qp_size", SummarySet.ofSizes(times.queuedPackets()).andWithoutKey());
-        put("learner_handler_qp_time_ms", SummarySet.of(times.sendTimes(), Metric.Kind.TIMES_WITH_QUANTILES));
-        put("ack_latency", SummarySet.of(times.acks(), Metric.Kind.TIMES_WITH_QUANTILES));
+        Map<String, Distribution> queueSizes = new LinkedHashMap<>(times.queuedPackets());
+        queueSizes.put(NO_KEY, Distribution.EMPTY);
+        putEach(QUEUE_SIZES, queueSizes, Summary::ofSizes);
+        putEach("learner_handler_qp_time_ms", times.sendTimes(), Summary::withQuantiles);
+        putEach("ack_latency", times.acks(), Summary::withQuantiles);
     }
 
     private void put(String name, long value) {
-        values.put(name, value);
+        values.put(name, Map.of(NO_KEY, value));
     }
 
     private void put(String name, Object value) {
-        values.put(name, value);
+        values.put(name, Map.of(NO_KEY, value));
+    }
+
+    private void putEach(String name, Map<String, Long> byKey) {
+        values.put(name, Collections.unmodifiableMap(byKey));
+    }
+
+    private <T> void putEach(String name, Map<String, T> byKey, Function<T, Object> toSeries) {
+        Map<String, Object> series = new LinkedHashMap<>();
+        byKey.forEach((key, value) -> series.put(key, toSeries.apply(value)));
+        values.put(name, series);
     }
 
     private void memory(MemoryUse memory) {
@@ -207,15 +223,15 @@ public final class Monitor {
 
     /// As last published: does not access the disk.
     private void disk(DiskCondition disk) {
-        put("disk_free_bytes", byDirectory(disk, DiskSpace::freeBytes));
-        put("disk_total_bytes", byDirectory(disk, DiskSpace::totalBytes));
+        putEach("disk_free_bytes", byDirectory(disk, DiskSpace::freeBytes));
+        putEach("disk_total_bytes", byDirectory(disk, DiskSpace::totalBytes));
         put("damage_found_count", new Total(disk.damageFoundCount()));
         put("damage_healed_count", new Total(disk.damageHealedCount()));
         put("file_check_bytes", new Total(disk.checkedBytes()));
         put("disk_reclaimed_bytes", new Total(disk.reclaimedBytes()));
     }
 
-    private static NumberSet byDirectory(DiskCondition disk, ToLongFunction<DiskSpace> bytes) {
+    private static Map<String, Long> byDirectory(DiskCondition disk, ToLongFunction<DiskSpace> bytes) {
         SortedMap<String, Long> members = new TreeMap<>();
         DiskSpace log = disk.logSpace();
         DiskSpace data = disk.dataSpace();
@@ -223,7 +239,7 @@ public final class Monitor {
             members.put("log", bytes.applyAsLong(log));
             members.put("snapshots", bytes.applyAsLong(data));
         }
-        return new NumberSet(members, false);
+        return members;
     }
 
     /// Every kind and severity has a series, so that a rule can tell "absent" from "not scraped".
@@ -233,7 +249,7 @@ public final class Monitor {
         for (ConditionKind kind : ConditionKind.values()) {
             active.put(kind.id(), conditions.stream().anyMatch(condition -> condition.is(kind)) ? 1L : 0L);
         }
-        put("condition_active", new NumberSet(active, false));
+        putEach("condition_active", active);
         SortedMap<String, Long> counts = new TreeMap<>();
         for (Severity severity : Severity.values()) {
             counts.put(
@@ -242,25 +258,25 @@ public final class Monitor {
                             .filter(condition -> condition.severity() == severity)
                             .count());
         }
-        put("conditions", new NumberSet(counts, false));
-        put("certificate_expiry_seconds", new NumberSet(stats.certificateSecondsLeft(), false));
+        putEach("conditions", counts);
+        putEach("certificate_expiry_seconds", stats.certificateSecondsLeft());
         put("backup_age_seconds", stats.backupAgeSeconds());
     }
 
     /// Sums per namespace, which is the first element of a path, as in ZooKeeper.
     private void quotas(List<Quota> quotas) {
-        put("quota_count_limit_per_namespace", sums(quotas, Quota::countLimit));
-        put("quota_bytes_limit_per_namespace", sums(quotas, Quota::bytesLimit));
-        put(
+        putEach("quota_count_limit_per_namespace", sums(quotas, Quota::countLimit));
+        putEach("quota_bytes_limit_per_namespace", sums(quotas, Quota::bytesLimit));
+        putEach(
                 "quota_count_usage_per_namespace",
                 sums(quotas, quota -> quota.usage().count()));
-        put(
+        putEach(
                 "quota_bytes_usage_per_namespace",
                 sums(quotas, quota -> quota.usage().bytes()));
     }
 
     /// A namespace without any limit has -1.
-    private static NumberSet sums(List<Quota> quotas, ToLongFunction<Quota> number) {
+    private static Map<String, Long> sums(List<Quota> quotas, ToLongFunction<Quota> number) {
         SortedMap<String, Long> sums = new TreeMap<>();
         for (Quota quota : quotas) {
             String namespace = quota.prefix().split("/", 3)[1];
@@ -269,6 +285,6 @@ public final class Monitor {
                 return bothCount ? one + other : Math.max(one, other);
             });
         }
-        return new NumberSet(sums, false);
+        return sums;
     }
 }

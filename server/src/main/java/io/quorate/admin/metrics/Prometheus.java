@@ -24,8 +24,9 @@ import io.quorate.metrics.Metric;
 import io.quorate.metrics.Total;
 import io.quorate.model.OpCode;
 import io.quorate.transport.clients.statistics.Connections;
-import java.io.IOException;
-import java.io.OutputStream;
+import io.quorate.transport.web.WebHandler;
+import io.quorate.transport.web.WebRequest;
+import io.quorate.transport.web.WebResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,11 +34,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Exports the metrics to Prometheus. They have ZooKeeper's names, so existing dashboards keep working. In
 /// addition, each operation has a latency histogram, which can be aggregated across servers.
-public final class Prometheus {
+public final class Prometheus implements WebHandler {
     /// The upper bounds of the histogram buckets, in microseconds: 100, 200, 500, 1000 and so on, up to 10 s.
     private static final List<Long> BUCKETS = Stream.iterate(100L, decade -> decade * 10)
             .flatMap(decade -> Stream.of(decade, 2 * decade, 5 * decade))
@@ -72,41 +72,19 @@ public final class Prometheus {
         }
     }
 
-    /// Returns the content type of the output of {@link #write}.
-    ///
-    /// @param accepted the value of the header `Accept`; null for the plain text format
-    public String type(@Nullable String accepted) {
-        return writer(accepted).getContentType();
-    }
-
-    public void write(@Nullable String accepted, OutputStream out) throws IOException {
-        writer(accepted).write(out, registry.scrape());
-    }
-
     /// Prometheus prefers protobuf when it collects native histograms or creation times, but also accepts text.
-    private ExpositionFormatWriter writer(@Nullable String accepted) {
-        return formats.findWriter(
+    @Override
+    public WebResponse answer(WebRequest request) {
+        String accepted = request.header("accept");
+        ExpositionFormatWriter writer = formats.findWriter(
                 accepted == null ? null : PROTOBUF.matcher(accepted).replaceAll(""));
+        return new WebResponse(200, writer.getContentType(), Map.of(), out -> writer.write(out, registry.scrape()));
     }
 
     private MetricSnapshots collect() {
         MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
         Connections connections = stats.connections();
-        Monitor.values(stats, connections).forEach((name, value) -> {
-            if (value instanceof Number number) {
-                snapshots.metricSnapshot(numbers(name, Map.of("", number)));
-            } else if (value instanceof Total(long total)) {
-                totals(name, Map.of("", total), snapshots);
-            } else if (value instanceof Summary summary) {
-                snapshots.metricSnapshot(summaries(name, List.of(summary(name, "", summary))));
-            } else if (value instanceof NumberSet(var members, boolean isCounter) && isCounter) {
-                totals(name, members, snapshots);
-            } else if (value instanceof NumberSet(var members, var unused)) {
-                snapshots.metricSnapshot(numbers(name, members));
-            } else if (value instanceof SummarySet set) {
-                snapshots.metricSnapshot(summaries(name, points(name, set)));
-            }
-        });
+        Monitor.values(stats, connections).forEach((name, series) -> export(name, series, snapshots));
         snapshots.metricSnapshot(requests(connections.latencies()));
         snapshots.metricSnapshot(role());
         return snapshots.build();
@@ -124,41 +102,32 @@ public final class Prometheus {
         return gauge.build();
     }
 
-    /// Exports a counter under both names: without `_total` as in ZooKeeper 3.9, and with it as in 3.10.
-    private static void totals(String name, Map<String, Long> members, MetricSnapshots.Builder snapshots) {
-        snapshots.metricSnapshot(numbers(name, members));
-        if (!name.endsWith(TOTAL)) {
-            snapshots.metricSnapshot(numbers(name + TOTAL, members));
+    /// Numbers are untyped, because the client library would append `_total` to the name of a counter. A counter has
+    /// both names: without `_total` as in ZooKeeper 3.9, and with it as in 3.10.
+    private void export(String name, Map<String, Object> series, MetricSnapshots.Builder snapshots) {
+        List<UnknownDataPointSnapshot> numbers = new ArrayList<>();
+        List<SummaryDataPointSnapshot> summaries = new ArrayList<>();
+        series.forEach((key, value) -> {
+            switch (value) {
+                case Number number ->
+                    numbers.add(new UnknownDataPointSnapshot(number.doubleValue(), labels(key), null));
+                case Total(long total) -> numbers.add(new UnknownDataPointSnapshot((double) total, labels(key), null));
+                case Summary summary -> summaries.add(summary(name, key, summary));
+                default -> {} // Prometheus has no type for text.
+            }
+        });
+        MetricMetadata metadata = new MetricMetadata(name, name);
+        snapshots.metricSnapshot(
+                summaries.isEmpty()
+                        ? new UnknownSnapshot(metadata, numbers)
+                        : new SummarySnapshot(metadata, summaries));
+        if (!name.endsWith(TOTAL) && series.values().stream().anyMatch(Total.class::isInstance)) {
+            snapshots.metricSnapshot(new UnknownSnapshot(new MetricMetadata(name + TOTAL, name + TOTAL), numbers));
         }
-    }
-
-    /// Exports untyped metrics, because the client library would append `_total` to the name of a counter.
-    ///
-    /// @param members the values by key; the key is empty for a single value
-    private static MetricSnapshot numbers(String name, Map<String, ? extends Number> members) {
-        List<UnknownDataPointSnapshot> points = members.entrySet().stream()
-                .map(member ->
-                        new UnknownDataPointSnapshot(member.getValue().doubleValue(), labels(member.getKey()), null))
-                .toList();
-        return new UnknownSnapshot(new MetricMetadata(name, name), points);
-    }
-
-    private static MetricSnapshot summaries(String name, List<SummaryDataPointSnapshot> points) {
-        return new SummarySnapshot(new MetricMetadata(name, name), points);
     }
 
     private static Labels labels(String key) {
-        return key.isEmpty() ? Labels.EMPTY : Labels.of("key", key);
-    }
-
-    private List<SummaryDataPointSnapshot> points(String name, SummarySet set) {
-        List<SummaryDataPointSnapshot> points = new ArrayList<>();
-        set.members().forEach((key, summary) -> points.add(summary(name, key, summary)));
-        if (set.alsoWithoutKey()) {
-            // Export an empty series, not the total: a query that sums all series would count it twice.
-            points.add(summary(name, "", new Summary(Distribution.EMPTY, Metric.Kind.SIZES)));
-        }
-        return points;
+        return key.equals(Monitor.NO_KEY) ? Labels.EMPTY : Labels.of("key", key);
     }
 
     /// Count and sum cover the whole uptime, the quantiles only the window.

@@ -18,7 +18,6 @@ public final class QuantileWindow {
 
     private static final int STEPS = 6;
 
-    /// @param key empty unless the summary is one of a set
     private record Series(String name, String key) {}
 
     private final ServerStats stats;
@@ -33,24 +32,18 @@ public final class QuantileWindow {
 
     public void advance() {
         Map<Series, Distribution.Baseline> now = new HashMap<>();
-        Monitor.summaries(stats, stats.connections()).forEach((name, value) -> {
-            if (value instanceof Summary summary) {
-                put(new Series(name, ""), summary, now);
-            } else if (value instanceof SummarySet set) {
-                set.members().forEach((key, summary) -> put(new Series(name, key), summary, now));
-            }
-        });
+        Monitor.summaries(stats, stats.connections())
+                .forEach((name, series) -> series.forEach((key, value) -> {
+                    if (value instanceof Summary summary
+                            && summary.distribution().count() > 0) {
+                        now.put(new Series(name, key), summary.distribution().baseline());
+                    }
+                }));
         synchronized (this) {
             baselines.addLast(now);
             if (baselines.size() > STEPS + 1) {
                 baselines.removeFirst();
             }
-        }
-    }
-
-    private static void put(Series series, Summary summary, Map<Series, Distribution.Baseline> baseline) {
-        if (summary.distribution().count() > 0) {
-            baseline.put(series, summary.distribution().baseline());
         }
     }
 

@@ -10,6 +10,14 @@ import java.util.function.BiConsumer;
 record Summary(Distribution distribution, Metric.Kind kind) {
     private static final Map<String, Double> QUANTILES = Map.of("p50", 0.5, "p95", 0.95, "p99", 0.99, "p999", 0.999);
 
+    static Summary ofSizes(Distribution sizes) {
+        return new Summary(sizes, Metric.Kind.SIZES);
+    }
+
+    static Summary withQuantiles(Distribution times) {
+        return new Summary(times, Metric.Kind.TIMES_WITH_QUANTILES);
+    }
+
     /// Emits the lines for `mntr`. All values except the average are integers.
     void emit(String name, BiConsumer<String, Object> sink) {
         sink.accept("avg_" + name, Numbers.rounded(distribution.average() / unit()));

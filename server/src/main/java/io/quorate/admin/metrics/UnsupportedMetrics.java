@@ -42,16 +42,13 @@ final class UnsupportedMetrics {
             write_final_proc_time_ms
             """;
 
-    private static final Summary NOTHING = new Summary(Distribution.EMPTY, Kind.TIMES);
-    private static final Summary NOTHING_WITH_QUANTILES = new Summary(Distribution.EMPTY, Kind.TIMES_WITH_QUANTILES);
-
     private UnsupportedMetrics() {}
 
     static void emit(BiConsumer<String, Object> sink) {
         emit(COUNTERS, new Total(0), sink);
         sink.accept("outstanding_tls_handshake", 0L);
-        emit(SUMMARIES, NOTHING, sink);
-        emit(WITH_QUANTILES, NOTHING_WITH_QUANTILES, sink);
+        emit(SUMMARIES, new Summary(Distribution.EMPTY, Kind.TIMES), sink);
+        emit(WITH_QUANTILES, Summary.withQuantiles(Distribution.EMPTY), sink);
     }
 
     private static void emit(String names, Object value, BiConsumer<String, Object> sink) {

@@ -71,7 +71,7 @@ final class AdminPages implements WebHandler {
             case "/health" ->
                 WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
             case "/can-stop" -> canStop.answer(request);
-            case "/metrics" -> metrics(prometheus, request);
+            case "/metrics" -> prometheus.answer(request);
             default ->
                 WebResponse.text(
                         404,
@@ -140,12 +140,6 @@ final class AdminPages implements WebHandler {
 
     private static WebResponse probeResponse(boolean healthy, String word) {
         return healthy ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n");
-    }
-
-    /// Serves `/metrics`, and every request on a Prometheus port.
-    static WebResponse metrics(Prometheus prometheus, WebRequest request) {
-        String accepted = request.header("accept");
-        return new WebResponse(200, prometheus.type(accepted), Map.of(), out -> prometheus.write(accepted, out));
     }
 
     private static WebResponse notAllowed(String allowed) {

@@ -61,10 +61,7 @@ public final class AdminPorts {
                     admin.token() == null ? adminPages : new TokenAuthenticator(admin.token(), adminPages));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
-            WebHandler page = new LazyHandler(() -> {
-                Prometheus prometheus = new Prometheus(stats, window, metrics.withJvm());
-                return request -> AdminPages.metrics(prometheus, request);
-            });
+            WebHandler page = new LazyHandler(() -> new Prometheus(stats, window, metrics.withJvm()));
             ports.open(
                     "Prometheus",
                     metrics.tls() == null ? "metricsProvider.httpPort" : "metricsProvider.httpsPort",

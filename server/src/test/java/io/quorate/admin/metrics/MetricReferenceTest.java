@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// `docs/metrics.md` has every metric of every role, with its type.
@@ -33,7 +34,7 @@ final class MetricReferenceTest {
         Map<String, List<String>> types = new HashMap<>();
         for (ServerState state : ServerState.values()) {
             ServerStats stats = new FixedServerStats(FixedServerStats.status(state, "broadcast", true, false));
-            Monitor.values(stats, idle()).forEach((name, value) -> types.put(name, List.of(type(value))));
+            Monitor.values(stats, idle()).forEach((name, series) -> types.put(name, List.of(typeOfAll(series))));
         }
         addPrometheusOnly(types);
         List<String> alwaysZero = new ArrayList<>();
@@ -46,14 +47,18 @@ final class MetricReferenceTest {
         page.verify();
     }
 
+    /// The fixed statistics leave some gauges without a series.
+    private static String typeOfAll(Map<String, Object> series) {
+        String type = type(series.values().stream().findFirst().orElse(0));
+        return series.keySet().equals(Set.of(Monitor.NO_KEY)) ? type : type + " by key";
+    }
+
     private static String type(Object value) {
         return switch (value) {
             case String _ -> "text";
             case Number _ -> "gauge";
             case Total _ -> "counter";
             case Summary summary -> summary.kind() == Metric.Kind.TIMES_WITH_QUANTILES ? "quantiles" : "summary";
-            case SummarySet set -> type(set.members().values().iterator().next()) + " by key";
-            case NumberSet set -> set.totals() ? "counter by key" : "gauge by key";
             default -> throw new AssertionError("unknown type of metric: " + value);
         };
     }
@@ -61,7 +66,9 @@ final class MetricReferenceTest {
     private static void addPrometheusOnly(Map<String, List<String>> types) throws IOException {
         ServerStats stats = new FixedServerStats(FixedServerStats.LEADER);
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        new Prometheus(stats, new QuantileWindow(stats), false).write(null, text);
+        PrometheusTest.scrape(new Prometheus(stats, new QuantileWindow(stats), false), Map.of())
+                .content()
+                .writeTo(text);
         text.toString(StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> line.startsWith("# TYPE "))

@@ -6,11 +6,16 @@ import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
+import io.quorate.transport.web.WebRequest;
+import io.quorate.transport.web.WebResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,9 +32,20 @@ final class PrometheusTest {
         return lines(prometheus(withJvm));
     }
 
+    static WebResponse scrape(Prometheus prometheus, Map<String, String> headers) {
+        return prometheus.answer(new WebRequest(
+                "GET",
+                "/metrics",
+                Map.of(),
+                headers,
+                InetAddress.getLoopbackAddress(),
+                null,
+                InputStream.nullInputStream()));
+    }
+
     private static List<String> lines(Prometheus prometheus) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        prometheus.write(null, out);
+        scrape(prometheus, Map.of()).content().writeTo(out);
         return out.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
@@ -135,11 +151,11 @@ final class PrometheusTest {
                 "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited"
             })
     void scraperThatPrefersProtobufGetsText(String accepted) throws IOException {
-        Prometheus prometheus = prometheus(true);
+        WebResponse response = scrape(prometheus(true), Map.of("accept", accepted));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        prometheus.write(accepted, out);
+        response.content().writeTo(out);
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("znode_count 5");
-        assertThat(prometheus.type(accepted))
+        assertThat(response.type())
                 .startsWith(accepted.contains("openmetrics") ? "application/openmetrics-text" : "text/plain");
     }
 

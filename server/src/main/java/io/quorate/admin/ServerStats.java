@@ -1,5 +1,6 @@
 package io.quorate.admin;
 
+import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.metrics.LearnerTimes;
@@ -7,17 +8,18 @@ import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
 import io.quorate.metrics.Sizes;
 import io.quorate.model.SessionId;
-import io.quorate.model.SubtreeGrowth;
 import io.quorate.model.Zxid;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.quorum.LearnerConnection;
 import io.quorate.tree.Quota;
+import io.quorate.zab.quorum.Member;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -116,19 +118,13 @@ public interface ServerStats {
         return new DiskCondition();
     }
 
-    /// Returns the subtrees that have grown, largest first, if the tree is near its memory limit. Never waits.
-    default List<SubtreeGrowth> grownSubtrees() {
-        return List.of();
-    }
-
     /// Returns what needs attention, the most severe first and with details. Never waits.
     default List<Condition> conditions() {
         return List.of();
     }
 
-    /// Returns the time until the first certificate of each key store and trust store expires.
-    default SortedMap<String, Long> certificateSecondsLeft() {
-        return Collections.emptySortedMap();
+    default CertificatesInUse certificates() {
+        return new CertificatesInUse();
     }
 
     /// Returns the time since the ensemble's last backup; -1 if none is known.
@@ -207,7 +203,22 @@ public interface ServerStats {
             List<String> electionAddresses,
             String clientAddress,
             String secureClientAddress,
-            boolean votes) {}
+            boolean votes) {
+        public Peer(Member member) {
+            this(
+                    member.server().value(),
+                    member.address().host(),
+                    member.addresses().stream()
+                            .map(each -> each.host() + ":" + each.quorumPort())
+                            .toList(),
+                    member.addresses().stream()
+                            .map(each -> each.host() + ":" + each.electionPort())
+                            .toList(),
+                    Objects.requireNonNullElse(member.clientAddress(), ""),
+                    Objects.requireNonNullElse(member.secureClientAddress(), ""),
+                    member.votes());
+        }
+    }
 
     /// The settings that only a member of an ensemble has.
     record Membership(int initLimitTicks, int syncLimitTicks, int electionPort, int quorumPort) {}

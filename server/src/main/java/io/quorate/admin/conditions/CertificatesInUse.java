@@ -51,6 +51,7 @@ public final class CertificatesInUse {
         }
     }
 
+    /// Returns the time until the first certificate of each key store and trust store expires.
     public SortedMap<String, Long> secondsLeft() {
         Instant now = Instant.now();
         SortedMap<String, Long> seconds = new TreeMap<>();

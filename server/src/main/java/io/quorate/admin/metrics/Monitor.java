@@ -259,7 +259,7 @@ public final class Monitor {
                             .count());
         }
         putEach("conditions", counts);
-        putEach("certificate_expiry_seconds", stats.certificateSecondsLeft());
+        putEach("certificate_expiry_seconds", stats.certificates().secondsLeft());
         put("backup_age_seconds", stats.backupAgeSeconds());
     }
 

@@ -1,9 +1,6 @@
 package io.quorate.runtime.configuration;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -23,21 +20,13 @@ public final class ConfigFileWatcher {
     public ConfigFileWatcher(Path file, Consumer<ConfigReload> onReload) {
         this.file = file;
         this.onReload = onReload;
-        try {
-            start = text();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot reread " + file, e);
-        }
+        start = ConfigText.reread(file);
         last = start;
-    }
-
-    private String text() throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
     public void poll() {
         try {
-            String now = text();
+            String now = ConfigText.reread(file);
             if (!now.equals(last)) {
                 last = now;
                 reload(ConfigReload.of(file, start, now, System.getProperties()));
@@ -45,9 +34,9 @@ public final class ConfigFileWatcher {
         } catch (InvalidConfigException e) {
             LOG.warn(
                     "{} has changed but is invalid, so the previous settings stay in effect: {}", file, e.getMessage());
-        } catch (IOException e) {
+        } catch (UncheckedIOException e) {
             // The file is being replaced or was deleted. Keep the current settings.
-            LOG.debug("{} cannot be read: {}", file, e.toString());
+            LOG.debug("{} cannot be read: {}", file, String.valueOf(e.getCause()));
         }
     }
 

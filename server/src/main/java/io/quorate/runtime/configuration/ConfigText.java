@@ -2,6 +2,7 @@ package io.quorate.runtime.configuration;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,15 @@ public record ConfigText(
             return parse(Files.readString(file, StandardCharsets.ISO_8859_1)).resolveDataDirs();
         } catch (IOException e) {
             throw new InvalidConfigException(file + " cannot be read: " + e);
+        }
+    }
+
+    /// Returns the raw bytes, one per character, of a file that the server has just started with.
+    public static String reread(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot reread " + file, e);
         }
     }
 

@@ -22,6 +22,7 @@ import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ConfigReload;
+import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.failover.LeaderChanges;
 import io.quorate.transport.clients.ClientListener;
@@ -31,15 +32,12 @@ import io.quorate.transport.quorum.LearnerConnection;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.tree.Quota;
 import io.quorate.tree.Tree;
+import io.quorate.zab.quorum.PeerAddress;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -93,19 +91,11 @@ public final class LiveServerStats implements ServerStats {
         this.config = config;
         this.version = version;
         this.measurements = measurements;
-        this.initialConfiguration = Secrets.redactFile(text(config.file()));
+        this.initialConfiguration = config.file() == null ? "" : Secrets.redactFile(ConfigText.reread(config.file()));
         this.disk = new DiskUsage(config.directories(), config.storage().maxRecordBytes());
         this.status = initialReplica.status();
         this.tree = initialReplica.tree();
         this.lastBackupMillis = initialReplica.lastBackupMillis();
-    }
-
-    private static String text(@Nullable Path file) {
-        try {
-            return file == null ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot reread " + file, e);
-        }
     }
 
     /// Called on the replica thread after each batch.
@@ -120,8 +110,8 @@ public final class LiveServerStats implements ServerStats {
         growth.onStatus(now.memory(), applied);
     }
 
-    @Override
-    public List<SubtreeGrowth> grownSubtrees() {
+    /// Returns the subtrees that have grown, largest first, if the tree is near its memory limit. Never waits.
+    List<SubtreeGrowth> grownSubtrees() {
         return growth.subtrees();
     }
 
@@ -257,13 +247,9 @@ public final class LiveServerStats implements ServerStats {
                 : TimeUnit.MILLISECONDS.toSeconds(Math.max(0, System.currentTimeMillis() - taken));
     }
 
+    @Override
     public CertificatesInUse certificates() {
         return certificates;
-    }
-
-    @Override
-    public SortedMap<String, Long> certificateSecondsLeft() {
-        return certificates.secondsLeft();
     }
 
     @Override
@@ -278,7 +264,28 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public Configured configured() {
-        return StateTranslation.configured(config, clientPort, secureClientPort);
+        ServerConfig now = config;
+        ServerConfig.Timing timing = now.timing();
+        PeerAddress own =
+                now.membership().standalone() ? null : now.membership().own().address();
+        return new Configured(
+                clientPort,
+                secureClientPort,
+                now.directories().snapshots(),
+                now.directories().logs(),
+                timing.tickMillis(),
+                now.clients().maxPerAddress(),
+                timing.minSessionTimeoutMillis(),
+                timing.maxSessionTimeoutMillis(),
+                now.clients().backlog(),
+                now.membership().self().value(),
+                own == null
+                        ? null
+                        : new Membership(
+                                timing.initLimitTicks(),
+                                timing.syncLimitTicks(),
+                                own.electionPort(),
+                                own.quorumPort()));
     }
 
     @Override
@@ -326,7 +333,10 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public List<Peer> peers() {
-        return StateTranslation.peers(status);
+        Status now = status;
+        return now.standalone()
+                ? List.of()
+                : now.config().members().values().stream().map(Peer::new).toList();
     }
 
     @Override

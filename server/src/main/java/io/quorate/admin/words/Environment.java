@@ -2,8 +2,9 @@ package io.quorate.admin.words;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// The output of `envi`. JVM arguments and other properties are omitted, because they may contain secrets.
 public final class Environment {
@@ -24,19 +25,19 @@ public final class Environment {
 
     private Environment() {}
 
-    public static List<String> lines(String version) {
-        List<String> lines = new ArrayList<>();
-        lines.add("zookeeper.version=" + version);
-        lines.add("host.name=" + hostName());
-        PROPERTIES.forEach(name -> lines.add(name + "=" + System.getProperty(name, "<NA>")));
+    public static Map<String, String> values(String version) {
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put("zookeeper.version", version);
+        values.put("host.name", hostName());
+        PROPERTIES.forEach(name -> values.put(name, System.getProperty(name, "<NA>")));
         Runtime runtime = Runtime.getRuntime();
         // The prefix is `os` up to ZooKeeper 3.9, and `jvm` since 3.10.
         for (String prefix : List.of("os", "jvm")) {
-            lines.add(prefix + ".memory.free=" + mebibytes(runtime.freeMemory()));
-            lines.add(prefix + ".memory.max=" + mebibytes(runtime.maxMemory()));
-            lines.add(prefix + ".memory.total=" + mebibytes(runtime.totalMemory()));
+            values.put(prefix + ".memory.free", mebibytes(runtime.freeMemory()));
+            values.put(prefix + ".memory.max", mebibytes(runtime.maxMemory()));
+            values.put(prefix + ".memory.total", mebibytes(runtime.totalMemory()));
         }
-        return lines;
+        return values;
     }
 
     private static String mebibytes(long bytes) {

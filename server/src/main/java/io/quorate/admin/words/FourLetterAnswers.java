@@ -18,6 +18,7 @@ import io.quorate.replica.Status;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.statistics.Connections;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -114,7 +115,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             case "mntr" -> monitor(connections);
             case ConditionJson.WORD -> conditions();
             case "conf" -> configuration();
-            case "envi" -> "Environment:\n" + lines(Environment.lines(stats.version()), Function.identity());
+            case "envi" -> "Environment:\n" + assignments(Environment.values(stats.version()));
             case "cons" -> lines(connections.rows(), ConnectionLine::full) + "\n";
             case "wchs" -> watches();
             case "hash" -> digests(status);
@@ -206,35 +207,36 @@ public final class FourLetterAnswers implements FourLetterWords {
 
     private String configuration() {
         ServerStats.Configured configured = stats.configured();
-        StringBuilder text = new StringBuilder();
-        put(text, "clientPort", configured.clientPort());
-        put(text, "secureClientPort", configured.secureClientPort());
-        put(text, "dataDir", configured.snapshotDirectory());
-        put(text, "dataDirSize", stats.snapshotBytes());
-        put(text, "dataLogDir", configured.logDirectory());
-        put(text, "dataLogSize", stats.logBytes());
-        put(text, "tickTime", configured.tickMillis());
-        put(text, "maxClientCnxns", configured.maxPerAddress());
-        put(text, "minSessionTimeout", configured.minSessionTimeoutMillis());
-        put(text, "maxSessionTimeout", configured.maxSessionTimeoutMillis());
-        put(text, "clientPortListenBacklog", configured.backlog());
-        put(text, "serverId", configured.serverId());
-        stats.changedSettings().forEach((key, value) -> put(text, key, value));
+        Fields settings = new Fields()
+                .with("clientPort", configured.clientPort())
+                .with("secureClientPort", configured.secureClientPort())
+                .with("dataDir", configured.snapshotDirectory())
+                .with("dataDirSize", stats.snapshotBytes())
+                .with("dataLogDir", configured.logDirectory())
+                .with("dataLogSize", stats.logBytes())
+                .with("tickTime", configured.tickMillis())
+                .with("maxClientCnxns", configured.maxPerAddress())
+                .with("minSessionTimeout", configured.minSessionTimeoutMillis())
+                .with("maxSessionTimeout", configured.maxSessionTimeoutMillis())
+                .with("clientPortListenBacklog", configured.backlog())
+                .with("serverId", configured.serverId())
+                .with(stats.changedSettings());
         ServerStats.Membership member = configured.member();
-        if (member != null) {
-            put(text, "initLimit", member.initLimitTicks());
-            put(text, "syncLimit", member.syncLimitTicks());
-            put(text, "electionAlg", 3);
-            put(text, "electionPort", member.electionPort());
-            put(text, "quorumPort", member.quorumPort());
-            put(text, "peerType", stats.status().observes(new ServerId(configured.serverId())) ? 1 : 0);
-            text.append("membership: \n").append(stats.status().configText());
+        if (member == null) {
+            return assignments(settings.values());
         }
-        return text.toString();
+        settings.with("initLimit", member.initLimitTicks())
+                .with("syncLimit", member.syncLimitTicks())
+                .with("electionAlg", 3)
+                .with("electionPort", member.electionPort())
+                .with("quorumPort", member.quorumPort())
+                .with("peerType", stats.status().observes(new ServerId(configured.serverId())) ? 1 : 0);
+        return assignments(settings.values()) + "membership: \n"
+                + stats.status().configText();
     }
 
-    private static void put(StringBuilder text, String name, Object value) {
-        text.append(name).append('=').append(value).append('\n');
+    private static String assignments(Map<String, ?> values) {
+        return lines(values.entrySet(), entry -> entry.getKey() + "=" + entry.getValue());
     }
 
     /// One line per item, each with a newline.

@@ -1,6 +1,5 @@
 package io.quorate.runtime.http;
 
-import io.quorate.admin.Fields;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Routes the admin server's requests: ZooKeeper's HTTP commands, health checks, metrics and the console.
 final class AdminPages implements WebHandler {
@@ -87,18 +87,23 @@ final class AdminPages implements WebHandler {
                 return request.method().equals(command.method) ? command(command, request) : notAllowed(command.method);
             }
         }
-        List<String> allowed = commands.isChange(name) ? List.of("GET", "HEAD", "POST") : List.of("GET", "HEAD");
+        Command command = commands.named(name);
+        List<String> allowed = command.isChange() ? List.of("GET", "HEAD", "POST") : List.of("GET", "HEAD");
         if (!allowed.contains(request.method())) {
             return notAllowed(String.join(", ", allowed));
         }
         try {
-            if (commands.isSensitive(name)) {
-                guard.check(request, commands.isChange(name));
+            if (command.access() != Command.Access.PROBE) {
+                guard.check(request, command.isChange());
             }
-            return WebResponse.text(200, JSON, commands.answer(name, request.parameters()));
+            return WebResponse.text(200, JSON, commands.answer(command, request.parameters()));
         } catch (CommandRejectedException e) {
-            return Commands.reply(e.status(), name, new Fields(), e.getMessage(), Map.of());
+            return rejected(e.status(), name, e.getMessage());
         }
+    }
+
+    private static WebResponse rejected(int status, String command, @Nullable String message) {
+        return WebResponse.text(status, JSON, Commands.json(command, Commands.failed(message)));
     }
 
     private WebResponse command(ProtectedCommand command, WebRequest request) {
@@ -108,7 +113,7 @@ final class AdminPages implements WebHandler {
         try {
             Tree tree = stats.tree();
             if (tree == null) {
-                throw new CommandRejectedException(503, "This ZooKeeper instance is not currently serving requests");
+                throw new CommandRejectedException(503, Commands.NOT_SERVING);
             }
             // No cross-site check is needed: browsers send `Authorization` to another site only after a CORS preflight.
             guard.check(request, false);
@@ -121,10 +126,10 @@ final class AdminPages implements WebHandler {
                 case LEADER_CHANGE -> LeaderChangeCommand.answer(request, stats);
             };
         } catch (CommandRejectedException e) {
-            return Commands.reply(e.status(), command.primaryName(), new Fields(), e.getMessage(), Map.of());
+            return rejected(e.status(), command.primaryName(), e.getMessage());
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
-            return Commands.reply(503, command.primaryName(), new Fields(), "The server is stopping.", Map.of());
+            return rejected(503, command.primaryName(), "The server is stopping.");
         }
     }
 

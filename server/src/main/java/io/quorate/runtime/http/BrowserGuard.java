@@ -29,15 +29,11 @@ final class BrowserGuard {
 
     /// @param isChange whether the request changes something; a page can send it even if it cannot read the reply
     void check(WebRequest request, boolean isChange) throws CommandRejectedException {
-        if (!enabled) {
-            return;
-        }
-        String hostHeader = request.header("host");
-        if (hostHeader != null && !HostHeader.isOwn(hostHeader, host)) {
-            throw new CommandRejectedException(421, HostHeader.rejection(hostHeader));
+        if (!allowsReading(request)) {
+            throw new CommandRejectedException(421, HostHeader.rejection(String.valueOf(request.header("host"))));
         }
         String site = request.header("sec-fetch-site");
-        if (isChange && site != null && OTHER_SITES.contains(site)) {
+        if (enabled && isChange && site != null && OTHER_SITES.contains(site)) {
             throw new CommandRejectedException(
                     403, "Pages of other sites cannot run this command. Open its URL directly.");
         }

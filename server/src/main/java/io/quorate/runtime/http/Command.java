@@ -48,4 +48,9 @@ record Command(
     String name() {
         return names.getFirst();
     }
+
+    /// Whether the command changes something. Such commands accept POST as well as GET.
+    boolean isChange() {
+        return access == Access.CHANGE;
+    }
 }

@@ -4,8 +4,6 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
 import io.quorate.admin.ServerStats;
-import io.quorate.transport.web.WebResponse;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each reply ends with `command`, the primary name, and `error`, which is null on success.
 final class Commands {
+    static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
+
+    private static final String ERROR = "error";
+
     private final ServerStats stats;
     private final List<Command> all;
-    private final Map<String, Command> byName = new HashMap<>();
 
     Commands(ServerStats stats) {
         this.stats = stats;
@@ -53,7 +54,6 @@ final class Commands {
                 Command.query("watches wchc", sessions::watches),
                 Command.query("watches_by_path wchp", sessions::watchesByPath),
                 Command.probe("zabstate", ensemble::zabState).always());
-        all.forEach(command -> command.names().forEach(name -> byName.put(name, command)));
     }
 
     /// Returns the primary names in alphabetical order.
@@ -61,51 +61,31 @@ final class Commands {
         return all.stream().map(Command::name).toList();
     }
 
-    /// Returns the other names of a command.
-    List<String> aliases(String name) {
-        Command command = byName.get(name);
-        return command == null
-                ? List.of()
-                : command.names().stream().filter(other -> !other.equals(name)).toList();
+    /// For an unknown name, returns a command that replies with an error.
+    Command named(String name) {
+        return all.stream()
+                .filter(command -> command.names().contains(name))
+                .findFirst()
+                .orElse(new Command(
+                        List.of(name), ignored -> failed("Unknown command: " + name), true, Command.Access.PROBE));
     }
 
-    /// Whether the command changes something. Such commands accept POST as well as GET.
-    boolean isChange(String name) {
-        Command command = byName.get(name);
-        return command != null && command.access() == Command.Access.CHANGE;
-    }
-
-    /// Whether the command shows paths, sessions, clients or settings, or changes something.
-    boolean isSensitive(String name) {
-        Command command = byName.get(name);
-        return command != null && command.access() != Command.Access.PROBE;
-    }
-
-    /// Runs a command and returns its JSON reply. An unknown command gets an error reply.
+    /// Runs a command and returns its JSON reply.
     ///
     /// @param parameters the query parameters
-    String answer(String name, Map<String, String> parameters) {
-        Command command = byName.get(name);
-        Fields fields =
-                command == null ? new Fields().with("error", "Unknown command: " + name) : answer(command, parameters);
-        @Nullable Object error = fields.values().remove("error");
-        return Json.of(
-                fields.with("command", command == null ? name : command.name()).with("error", error));
-    }
-
-    private Fields answer(Command command, Map<String, String> parameters) {
+    String answer(Command command, Map<String, String> parameters) {
         boolean serves = stats.status().serving() || stats.status().readOnly();
-        return serves || command.isAlwaysAnswered()
-                ? command.handler().apply(parameters)
-                : SessionAndWatchFields.notServing();
+        Fields fields =
+                serves || command.isAlwaysAnswered() ? command.handler().apply(parameters) : failed(NOT_SERVING);
+        return json(command.name(), fields);
     }
 
-    static WebResponse reply(
-            int status, String command, Fields fields, @Nullable String error, Map<String, String> headers) {
-        return WebResponse.text(
-                status,
-                "application/json",
-                headers,
-                Json.of(fields.with("command", command).with("error", error)));
+    static Fields failed(@Nullable String message) {
+        return new Fields().with(ERROR, message);
+    }
+
+    static String json(String command, Fields fields) {
+        @Nullable Object error = fields.values().remove(ERROR);
+        return Json.of(fields.with("command", command).with(ERROR, error));
     }
 }

@@ -15,7 +15,7 @@ record EnsembleFields(ServerStats stats) {
         Status status = stats.status();
         ServerId leader = status.leader();
         if (status.standalone() || leader == null) {
-            return new Fields().with("error", "server is not initialized");
+            return Commands.failed("server is not initialized");
         }
         ServerStats.Peer peer = peer(leader.value());
         return new Fields()

@@ -14,25 +14,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// With ZooKeeper, an operator sends the same snapshot to each member. Here a member takes over the leadership and
 /// restores for all, so the later members find that there is nothing left to do.
-final class EnsembleRestore {
+record EnsembleRestore(ServerId self, LiveServerStats stats, SnapshotRestorer restorer) {
     private static final long RETRY_MILLIS = 50;
 
-    private final ServerId self;
-    private final long patienceNanos;
-    private final LiveServerStats stats;
-    private final SnapshotRestorer restorer;
-
-    EnsembleRestore(ServerConfig config, LiveServerStats stats, SnapshotRestorer restorer) {
-        this.stats = stats;
-        this.restorer = restorer;
-        self = config.membership().self();
-        patienceNanos = TimeUnit.MILLISECONDS.toNanos(
-                (long) config.timing().tickMillis() * config.timing().initLimitTicks());
+    private long initLimitNanos() {
+        ServerConfig.Timing timing = stats.config().timing();
+        return TimeUnit.MILLISECONDS.toNanos((long) timing.tickMillis() * timing.initLimitTicks());
     }
 
     /// Waits up to `initLimit` for a leader: this server may still be receiving the state that another has restored.
     void awaitLeader() {
-        long deadlineNanos = System.nanoTime() + patienceNanos;
+        long deadlineNanos = System.nanoTime() + initLimitNanos();
         try {
             while (!LeaderChanges.isEstablished(stats.status()) && System.nanoTime() - deadlineNanos < 0) {
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
@@ -48,7 +40,7 @@ final class EnsembleRestore {
     /// @return as {@link SnapshotRestorer#restore}
     Effect.@Nullable Restored restore(Tree snapshot, boolean forced)
             throws CommandRejectedException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + patienceNanos;
+        long deadlineNanos = System.nanoTime() + initLimitNanos();
         while (true) {
             boolean mayLead = stats.status().config().mayLead(self);
             // Compare as the leader, if possible: a follower may lag behind the writes that the restore is to undo.

@@ -26,6 +26,6 @@ enum ProtectedCommand {
     }
 
     WebResponse succeeded(Fields fields, Map<String, String> headers) {
-        return Commands.reply(200, primaryName(), fields, null, headers);
+        return WebResponse.text(200, "application/json", headers, Commands.json(primaryName(), fields));
     }
 }

@@ -32,15 +32,8 @@ final class RestoredZnodes {
             }
             found += present == null ? 0 : 1;
         }
-        return found == count(current);
-    }
-
-    private static int count(Tree tree) {
-        int znodes = 0;
-        for (Iterator<ZnodeImage> images = tree.znodes(); images.hasNext(); images.next()) {
-            znodes++;
-        }
-        return znodes;
+        // The count includes the root twice.
+        return found == current.znodeCount() - 1;
     }
 
     private static boolean areEqual(Znode one, Znode other) {

@@ -43,12 +43,7 @@ record ServerFields(ServerStats stats) {
     }
 
     Fields environment() {
-        Fields fields = new Fields();
-        for (String line : Environment.lines(stats.version())) {
-            int equals = line.indexOf('=');
-            fields.with(line.substring(0, equals), line.substring(equals + 1));
-        }
-        return fields;
+        return new Fields().with(Environment.values(stats.version()));
     }
 
     Fields systemProperties() {
@@ -101,13 +96,13 @@ record ServerFields(ServerStats stats) {
     Fields setTraceMask(Map<String, String> parameters) {
         String mask = parameters.get("traceMask");
         if (mask == null) {
-            return new Fields().with("error", "setTraceMask requires long traceMask argument");
+            return Commands.failed("setTraceMask requires long traceMask argument");
         }
         try {
             stats.traceMask().set(Long.parseLong(mask));
             return traceMask();
         } catch (NumberFormatException ignored) {
-            return new Fields().with("error", "setTraceMask requires long traceMask argument, got " + mask);
+            return Commands.failed("setTraceMask requires long traceMask argument, got " + mask);
         }
     }
 

@@ -12,13 +12,10 @@ import java.util.function.Function;
 
 /// Builds the replies of the commands that list sessions and watches.
 record SessionAndWatchFields(ServerStats stats) {
-    static Fields notServing() {
-        return new Fields().with("error", "This ZooKeeper instance is not currently serving requests");
-    }
 
     private Fields withSessionsAndWatches(Function<SessionsAndWatches, Fields> answer) {
         SessionsAndWatches listing = stats.sessionsAndWatches();
-        return listing == null ? notServing() : answer.apply(listing);
+        return listing == null ? Commands.failed(Commands.NOT_SERVING) : answer.apply(listing);
     }
 
     Fields dump() {

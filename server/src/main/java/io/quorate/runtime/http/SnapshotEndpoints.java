@@ -48,7 +48,7 @@ public final class SnapshotEndpoints {
         this.config = config;
         this.snapshots = snapshots;
         this.restorer = restorer;
-        this.ensemble = new EnsembleRestore(config, stats, restorer);
+        this.ensemble = new EnsembleRestore(config.membership().self(), stats, restorer);
         this.measurements = stats.measurements();
         this.onDownloaded = stats::onBackupTaken;
         this.snapshotRateLimit = new CommandRateLimit(config.admin().snapshots().interval());

@@ -42,8 +42,10 @@ final class CommandReferenceTest {
         Commands commands = new Commands(NO_LEADER);
         Map<String, List<String>> rows = new HashMap<>();
         for (String name : commands.names()) {
-            String methods = commands.isChange(name) ? "GET, POST" : "GET";
-            rows.put(name, row(commands.aliases(name), methods, !commands.isSensitive(name)));
+            Command command = commands.named(name);
+            List<String> aliases = command.names().subList(1, command.names().size());
+            String methods = command.isChange() ? "GET, POST" : "GET";
+            rows.put(name, row(aliases, methods, command.access() == Command.Access.PROBE));
         }
         for (ProtectedCommand command : ProtectedCommand.values()) {
             rows.put(command.primaryName(), row(Stream.ofNullable(command.alias).toList(), command.method, false));

@@ -15,7 +15,8 @@ final class CommandsTest {
     }
 
     private static String answer(String name, Status status, Map<String, String> parameters) {
-        return new Commands(new FixedServerStats(status)).answer(name, parameters);
+        Commands commands = new Commands(new FixedServerStats(status));
+        return commands.answer(commands.named(name), parameters);
     }
 
     @Test

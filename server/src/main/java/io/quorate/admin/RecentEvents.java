@@ -18,12 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class RecentEvents {
     private static final int MAX_EVENTS = 200;
 
-    private final Deque<Item> items = new ArrayDeque<>();
+    private final Deque<Fields> items = new ArrayDeque<>();
     private final Set<ServerId> known = new HashSet<>();
     private final Set<ServerId> disconnected = new HashSet<>();
     private @Nullable Status last;
-
-    private record Item(long timeMillis, String kind, Sentence sentence, Fields values) {}
 
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
@@ -106,17 +104,15 @@ public final class RecentEvents {
         if (items.size() == MAX_EVENTS) {
             items.removeFirst();
         }
-        items.add(new Item(System.currentTimeMillis(), kind, sentence, values));
+        items.add(new Fields()
+                .with("time", System.currentTimeMillis())
+                .with("kind", kind)
+                .with("sentence", sentence)
+                .with(values.values()));
     }
 
-    /// Returns the events, oldest first.
+    /// Returns the events, oldest first. The caller must not change them.
     public synchronized List<Fields> fields() {
-        return items.stream()
-                .map(item -> new Fields()
-                        .with("time", item.timeMillis())
-                        .with("kind", item.kind())
-                        .with("sentence", item.sentence().toString())
-                        .with(item.values().values()))
-                .toList();
+        return List.copyOf(items);
     }
 }

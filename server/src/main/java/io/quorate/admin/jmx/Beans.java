@@ -5,16 +5,17 @@ import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Metric;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -30,7 +31,7 @@ public final class Beans implements AutoCloseable {
     private final ServerStats stats;
     private final ConnectionBeans connections;
     private final Supplier<MBeanServer> beanServer;
-    private final Map<String, ObjectName> registered = new HashMap<>();
+    private final Set<String> registered = new HashSet<>();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("beans").factory());
 
@@ -65,18 +66,14 @@ public final class Beans implements AutoCloseable {
         }
         this.server = server;
         Map<String, Supplier<Bean>> expectedBeans = expectedBeans();
+        unregisterAllBut(expectedBeans.keySet());
         try {
-            for (String obsolete : registered.keySet().stream()
-                    .filter(name -> !expectedBeans.containsKey(name))
-                    .toList()) {
-                remove(obsolete);
-            }
             for (Map.Entry<String, Supplier<Bean>> bean : expectedBeans.entrySet()) {
-                if (!registered.containsKey(bean.getKey())) {
+                if (!registered.contains(bean.getKey())) {
                     ObjectName name = new ObjectName(DOMAIN + bean.getKey());
                     if (!server.isRegistered(name)) {
                         var unused = server.registerMBean(bean.getValue().get(), name);
-                        registered.put(bean.getKey(), name);
+                        registered.add(bean.getKey());
                     }
                 }
             }
@@ -85,14 +82,16 @@ public final class Beans implements AutoCloseable {
         }
     }
 
-    private void remove(String name) throws JMException {
-        ObjectName obsolete = registered.remove(name);
-        try {
-            if (obsolete != null && server != null) {
-                server.unregisterMBean(obsolete);
+    private void unregisterAllBut(Set<String> kept) {
+        for (String name : List.copyOf(registered)) {
+            try {
+                if (!kept.contains(name) && server != null) {
+                    registered.remove(name);
+                    server.unregisterMBean(new ObjectName(DOMAIN + name));
+                }
+            } catch (JMException ignored) {
+                // Already unregistered by other code.
             }
-        } catch (InstanceNotFoundException ignored) {
-            // Already unregistered by other code.
         }
     }
 
@@ -235,12 +234,6 @@ public final class Beans implements AutoCloseable {
     public synchronized void close() {
         OnDemandBeanServer.removeListener(onFirstUse);
         scheduler.shutdownNow();
-        for (String name : registered.keySet().toArray(String[]::new)) {
-            try {
-                remove(name);
-            } catch (JMException e) {
-                LOG.debug("Cannot unregister a JMX bean: {}", e.toString());
-            }
-        }
+        unregisterAllBut(Set.of());
     }
 }

@@ -36,9 +36,7 @@ public record Monitors(ServerConfig config, LiveServerStats stats, ShutdownSeque
     private void watchPauses() {
         ServerConfig.Pauses pauses = config.monitoring().pauses();
         if (pauses != null) {
-            PauseMonitor monitor = new PauseMonitor(pauses, stats.measurements());
-            shutdown.add(monitor::stop);
-            monitor.start();
+            new PauseMonitor(pauses, stats.measurements()).start(shutdown);
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.runtime.monitoring;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
@@ -12,26 +13,15 @@ import org.slf4j.event.Level;
 
 /// Detects pauses of the whole process, caused by garbage collection or by an overloaded machine. A thread
 /// sleeps for a fixed time and measures how late it wakes up.
-final class PauseMonitor {
+record PauseMonitor(ServerConfig.Pauses settings, Measurements measurements) {
     private static final Logger LOG = LoggerFactory.getLogger(PauseMonitor.class);
 
-    private final ServerConfig.Pauses settings;
-    private final Measurements measurements;
-    private final Thread thread =
-            Thread.ofPlatform().daemon().name("pause-monitor").unstarted(this::watch);
-
-    PauseMonitor(ServerConfig.Pauses settings, Measurements measurements) {
-        this.settings = settings;
-        this.measurements = measurements;
-    }
-
-    void start() {
-        thread.start();
-    }
-
-    void stop() throws InterruptedException {
-        thread.interrupt();
-        thread.join();
+    void start(ShutdownSequence shutdown) {
+        Thread thread = Thread.ofPlatform().daemon().name("pause-monitor").start(this::watch);
+        shutdown.add(() -> {
+            thread.interrupt();
+            thread.join();
+        });
     }
 
     private void watch() {
@@ -47,7 +37,7 @@ final class PauseMonitor {
                         tookNanos - TimeUnit.MILLISECONDS.toNanos(settings.sleepMillis()), gcMillis - gcMillisBefore);
             }
         } catch (InterruptedException ignored) {
-            // Interrupted by `stop`.
+            // Interrupted by the shutdown.
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.harness.Eventually;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -33,12 +34,13 @@ final class PauseMonitorTest {
 
     @Test
     @Timeout(60)
-    void runsUntilStopped() throws InterruptedException {
+    void runsUntilStopped() {
         PauseMonitor monitor = new PauseMonitor(new ServerConfig.Pauses(1, 60_000, 60_000), measurements);
-        monitor.start();
+        ShutdownSequence shutdown = new ShutdownSequence();
+        monitor.start(shutdown);
         Eventually.holds(
                 "two pauses are measured",
                 () -> measurements.distributionOf(Metric.JVM_PAUSE_TIME_MS).count() >= 2);
-        monitor.stop();
+        shutdown.stop();
     }
 }

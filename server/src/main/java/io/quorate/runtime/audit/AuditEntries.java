@@ -23,12 +23,7 @@ final class AuditEntries {
     private static final Map<OpCode, String> NAMES = new EnumMap<>(
             Arrays.stream(OpCode.values()).collect(Collectors.toMap(Function.identity(), AuditEntries::nameOf)));
 
-    private final Effect.RequestCompleted completed;
-    private final List<String> lines = new ArrayList<>();
-
-    private AuditEntries(Effect.RequestCompleted completed) {
-        this.completed = completed;
-    }
+    private AuditEntries() {}
 
     /// The reply to a failed multi has the error code OK; the failure is in its result.
     static boolean hasSucceeded(Effect.RequestCompleted completed) {
@@ -38,31 +33,27 @@ final class AuditEntries {
 
     /// Returns one line, or one line per change for a successful multi.
     static List<String> of(Effect.RequestCompleted completed) {
-        AuditEntries entries = new AuditEntries(completed);
         TxnResult result = completed.result();
-        if (completed.request() instanceof Request.Multi multi && multi.op() == OpCode.MULTI) {
-            if (hasSucceeded(completed) && result != null) {
-                entries.addLines(multi, result);
-            } else {
-                entries.addLines("multiOperation", null, null, null);
-            }
-        } else {
-            entries.addLines(completed.request(), result == null ? null : result.path());
+        if (!(completed.request() instanceof Request.Multi multi) || multi.op() != OpCode.MULTI) {
+            return List.of(line(completed, completed.request(), result == null ? null : result.path()));
         }
-        return entries.lines;
-    }
-
-    private void addLines(Request.Multi multi, TxnResult result) {
+        if (!hasSucceeded(completed) || result == null) {
+            return List.of(line(completed, "multiOperation", null, null, null));
+        }
+        List<String> lines = new ArrayList<>();
         for (int i = 0; i < multi.operations().size(); i++) {
             Request part = multi.operations().get(i);
             if (part.op().kind() == OpCode.Kind.WRITE) {
-                addLines(part, i < result.parts().size() ? result.parts().get(i).path() : null);
+                String created =
+                        i < result.parts().size() ? result.parts().get(i).path() : null;
+                lines.add(line(completed, part, created));
             }
         }
+        return lines;
     }
 
     /// @param created the path of the created znode; null if none was created
-    private void addLines(Request request, @Nullable String created) {
+    private static String line(Effect.RequestCompleted completed, Request request, @Nullable String created) {
         String znode = created == null ? request.path() : created;
         @Nullable CreateMode mode = request instanceof Request.Create create ? CreateMode.of(create.flags()) : null;
         @Nullable
@@ -72,15 +63,17 @@ final class AuditEntries {
                         .map(AuditEntries::text)
                         .collect(Collectors.joining(","))
                 : null;
-        addLines(
-                NAMES.getOrDefault(request.op(), ""),
-                znode,
-                mode == null ? null : mode.name().toLowerCase(Locale.ROOT),
-                acl);
+        String type = mode == null ? null : mode.name().toLowerCase(Locale.ROOT);
+        return line(completed, NAMES.getOrDefault(request.op(), ""), znode, type, acl);
     }
 
-    private void addLines(String operation, @Nullable String znode, @Nullable String type, @Nullable String acl) {
-        AuditLine line = new AuditLine()
+    private static String line(
+            Effect.RequestCompleted completed,
+            String operation,
+            @Nullable String znode,
+            @Nullable String type,
+            @Nullable String acl) {
+        return new AuditLine()
                 .with("session", completed.session().toString())
                 .with("user", String.join(",", completed.users()))
                 .with("ip", completed.address())
@@ -88,8 +81,8 @@ final class AuditEntries {
                 .with("znode", znode)
                 .with("znode_type", type)
                 .with("acl", acl)
-                .with("result", hasSucceeded(completed) ? "success" : "failure");
-        lines.add(line.toString());
+                .with("result", hasSucceeded(completed) ? "success" : "failure")
+                .toString();
     }
 
     private static String text(Acl entry) {

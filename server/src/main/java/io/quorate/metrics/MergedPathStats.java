@@ -9,12 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A merged view of several {@link PathStats}.
-public final class MergedPathStats {
-    private final Collection<PathStats> parts;
-
-    public MergedPathStats(Collection<PathStats> parts) {
-        this.parts = List.copyOf(parts);
-    }
+public record MergedPathStats(Collection<PathStats> parts) {
 
     /// A path and its accesses per second.
     public record PathRate(String path, double perSecond) {}

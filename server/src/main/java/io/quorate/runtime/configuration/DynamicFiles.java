@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A reconfiguration writes its files beside the static file, or in `reconfigDirectory` if that key is set.
 /// Once `reconfigDirectory` has a file with the static file's name, that file defines the membership.
-public final class DynamicFiles {
+public record DynamicFiles(FileSource source, Consumer<String> warnings) {
     /// Separates the static file's name from the version, or from `next`.
     static final String INFIX = ".dynamic.";
 
@@ -34,14 +34,6 @@ public final class DynamicFiles {
         /// Returns the text of `file`; null if it does not exist.
         @Nullable
         String of(Path file) throws IOException;
-    }
-
-    private final FileSource source;
-    private final Consumer<String> warnings;
-
-    private DynamicFiles(FileSource source, Consumer<String> warnings) {
-        this.source = source;
-        this.warnings = warnings;
     }
 
     /// @param entries the entries of the static file

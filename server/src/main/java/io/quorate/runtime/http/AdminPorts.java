@@ -21,17 +21,11 @@ import org.slf4j.LoggerFactory;
 
 /// Opens the admin port and the metrics ports. If one is in use, the server still serves clients: several
 /// servers on one machine often share the same default port.
-public final class AdminPorts {
+public record AdminPorts(ShutdownSequence shutdown) {
     private static final Logger LOG = LoggerFactory.getLogger(AdminPorts.class);
 
     /// `false` leaves out the console. The container image sets it where it opens the port to other machines.
     private static final String CONSOLE_PROPERTY = "io.quorate.console";
-
-    private final ShutdownSequence shutdown;
-
-    private AdminPorts(ShutdownSequence shutdown) {
-        this.shutdown = shutdown;
-    }
 
     public static void open(
             ServerConfig config, LiveServerStats stats, SnapshotEndpoints snapshots, ShutdownSequence shutdown) {

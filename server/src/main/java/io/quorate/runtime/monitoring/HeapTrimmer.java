@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the process's memory small under G1. By default, G1 lets old objects fill nearly half of the heap
 /// before it collects them, and keeps all memory that it has once used.
-public final class HeapTrimmer {
+public record HeapTrimmer(HotSpotDiagnosticMXBean jvm, GarbageCollectorMXBean young, MemoryPoolMXBean old) {
     private static final long CHECK_INTERVAL_SECONDS = 10;
 
     /// The free heap after a trim. Without it, G1 would have to grow the heap step by step when load returns.
@@ -32,16 +32,6 @@ public final class HeapTrimmer {
 
     private static final String MIN_FREE_RATIO = "MinHeapFreeRatio";
     private static final String MAX_FREE_RATIO = "MaxHeapFreeRatio";
-
-    private final HotSpotDiagnosticMXBean jvm;
-    private final GarbageCollectorMXBean young;
-    private final MemoryPoolMXBean old;
-
-    private HeapTrimmer(HotSpotDiagnosticMXBean jvm, GarbageCollectorMXBean young, MemoryPoolMXBean old) {
-        this.jvm = jvm;
-        this.young = young;
-        this.old = old;
-    }
 
     /// Runs until the process ends. Use it only in a process that runs nothing but a server.
     public static void start() {

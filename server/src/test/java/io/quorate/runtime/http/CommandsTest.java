@@ -127,7 +127,7 @@ final class CommandsTest {
     void theNamesAreInOrder() {
         Commands commands = new Commands(new FixedServerStats(FixedServerStats.STANDALONE));
         assertThat(commands.names()).isSorted().contains("ruok", "zabstate");
-        assertThat(commands.isChange("srst")).isTrue();
-        assertThat(commands.isChange("stat")).isFalse();
+        assertThat(commands.named("srst").isChange()).isTrue();
+        assertThat(commands.named("stat").isChange()).isFalse();
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.runtime.configuration;
 
-import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -26,7 +28,7 @@ public final class ConfigFileWatcher {
 
     public void poll() {
         try {
-            String now = ConfigText.reread(file);
+            String now = Files.readString(file, StandardCharsets.ISO_8859_1);
             if (!now.equals(last)) {
                 last = now;
                 reload(ConfigReload.of(file, start, now, System.getProperties()));
@@ -34,9 +36,9 @@ public final class ConfigFileWatcher {
         } catch (InvalidConfigException e) {
             LOG.warn(
                     "{} has changed but is invalid, so the previous settings stay in effect: {}", file, e.getMessage());
-        } catch (UncheckedIOException e) {
+        } catch (IOException e) {
             // The file is being replaced or was deleted. Keep the current settings.
-            LOG.debug("{} cannot be read: {}", file, String.valueOf(e.getCause()));
+            LOG.debug("{} cannot be read: {}", file, e.toString());
         }
     }
 

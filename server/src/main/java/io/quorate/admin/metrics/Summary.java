@@ -4,11 +4,15 @@ import io.quorate.admin.Numbers;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Metric;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /// A distribution of sizes or durations. Durations are shown in milliseconds.
 record Summary(Distribution distribution, Metric.Kind kind) {
-    private static final Map<String, Double> QUANTILES = Map.of("p50", 0.5, "p95", 0.95, "p99", 0.99, "p999", 0.999);
+    /// By prefix, in the order of the lines.
+    private static final SortedMap<String, Double> QUANTILES =
+            new TreeMap<>(Map.of("p50", 0.5, "p95", 0.95, "p99", 0.99, "p999", 0.999));
 
     static Summary ofSizes(Distribution sizes) {
         return new Summary(sizes, Metric.Kind.SIZES);

@@ -157,6 +157,16 @@ final class FourLetterAnswersTest {
     }
 
     @Test
+    void mntrListsQuantilesInAscendingOrder() {
+        assertThat(answer("mntr", FixedServerStats.LEADER)).contains("""
+                        zk_p50_proposal_latency\t3
+                        zk_p95_proposal_latency\t3
+                        zk_p99_proposal_latency\t3
+                        zk_p999_proposal_latency\t3
+                        """);
+    }
+
+    @Test
     void mntrShowsObserverMasters() {
         assertThat(answer("mntr", FixedServerStats.status(ServerState.FOLLOWING, "broadcast", true, false))
                         .lines())

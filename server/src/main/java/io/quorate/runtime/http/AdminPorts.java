@@ -41,7 +41,7 @@ public record AdminPorts(ShutdownSequence shutdown) {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
                     .filter(found -> hasConsole)
-                    .map(found -> found.get().open(stats, stats.recentEvents(), stats::clientAddress, config))
+                    .map(found -> found.get().open(stats))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             WebHandler adminPages = new LazyHandler(

@@ -1,10 +1,7 @@
 package io.quorate.runtime.http;
 
-import io.quorate.admin.RecentEvents;
-import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebHandler;
-import java.util.function.Supplier;
 
 /// Pages that another jar, such as the console, adds to the admin server. They are loaded with `ServiceLoader`,
 /// so a server without them needs none of their libraries.
@@ -16,7 +13,6 @@ public interface ConsolePages extends WebHandler, AutoCloseable {
 
     /// Registered in `META-INF/services`.
     interface Provider {
-        /// @param clients supplies this server's client address as `host:port`
-        ConsolePages open(LiveServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config);
+        ConsolePages open(LiveServerStats stats);
     }
 }

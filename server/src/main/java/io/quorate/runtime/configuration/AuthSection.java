@@ -82,22 +82,13 @@ final class AuthSection {
             case "org.apache.zookeeper.server.auth.X509AuthenticationProvider" -> certificates = true;
             default -> {
                 try {
-                    addCustomScheme(key, name);
+                    schemes.add(new CustomScheme(SchemeLoader.load(key, name, schemes)));
                 } catch (InvalidConfigException e) {
                     // As in ZooKeeper. This is safe: without the scheme, no client gains the identities of its ACLs.
                     values.warn(e.getMessage() + ". The server starts without this scheme.");
                 }
             }
         }
-    }
-
-    private void addCustomScheme(String key, String name) throws InvalidConfigException {
-        Scheme scheme = SchemeLoader.load(key, name);
-        if (schemes.stream().anyMatch(other -> other.word().equals(scheme.word()))) {
-            throw InvalidConfigException.badValue(
-                    key, name, "a unique scheme name instead of \"" + scheme.word() + "\"");
-        }
-        schemes.add(new CustomScheme(scheme));
     }
 
     private void addBuiltIn() throws InvalidConfigException {

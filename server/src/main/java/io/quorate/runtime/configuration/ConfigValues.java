@@ -196,21 +196,12 @@ final class ConfigValues {
 
     private long propertyLong(String key, long defaultValue, long atLeast, long atMost, String expected) {
         String value = property(key);
-        if (value == null) {
-            return defaultValue;
+        Long number = value == null ? null : inRange(value, atLeast, atMost);
+        if (value != null && number == null) {
+            warn(invalidValue(key, value, expected)
+                    + (defaultValue == -1 ? ". The key is ignored." : ". Using " + defaultValue + "."));
         }
-        try {
-            long number =
-                    value.startsWith("0x") ? Long.parseLong(value.substring(2), HEXADECIMAL) : Long.parseLong(value);
-            if (number >= atLeast && number <= atMost) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
-        }
-        warn(invalidValue(key, value, expected)
-                + (defaultValue == -1 ? ". The key is ignored." : ". Using " + defaultValue + "."));
-        return defaultValue;
+        return number == null ? defaultValue : number;
     }
 
     /// Builds the warning for an invalid value. As in ZooKeeper, a trailing comment is part of a property's value.
@@ -242,16 +233,21 @@ final class ConfigValues {
     }
 
     private static int parse(String key, String value, int atLeast, String expected) throws InvalidConfigException {
-        try {
-            int number = value.startsWith("0x")
-                    ? Integer.parseInt(value.substring(2), HEXADECIMAL)
-                    : Integer.parseInt(value);
-            if (number >= atLeast) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
+        Long number = inRange(value, atLeast, Integer.MAX_VALUE);
+        if (number == null) {
+            throw InvalidConfigException.badValue(key, value, expected);
         }
-        throw InvalidConfigException.badValue(key, value, expected);
+        return number.intValue();
+    }
+
+    /// Parses a decimal or hexadecimal number. Returns null if it is malformed or out of range.
+    private static @Nullable Long inRange(String value, long atLeast, long atMost) {
+        try {
+            long number =
+                    value.startsWith("0x") ? Long.parseLong(value.substring(2), HEXADECIMAL) : Long.parseLong(value);
+            return number >= atLeast && number <= atMost ? number : null;
+        } catch (NumberFormatException e) {
+            return null;
+        }
     }
 }

@@ -52,8 +52,10 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
 
     /// The members that the static file lists, whatever reconfigurations have made of them.
     static EnsembleConfig listed(Map<String, String> entries) throws InvalidConfigException {
+        Map<String, String> lines = new TreeMap<>(entries);
+        lines.keySet().removeIf(key -> !ConfigLines.isMembership(key));
         try {
-            return fromStaticFile(entries);
+            return ConfigLines.of(lines);
         } catch (MalformedConfigException e) {
             throw new InvalidConfigException(e);
         }
@@ -74,7 +76,7 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
         }
         String named = lines.getOrDefault(KEY, "");
         try {
-            EnsembleConfig current = named.isEmpty() ? fromStaticFile(lines) : fromDynamicFile(lines, dynamic(named));
+            EnsembleConfig current = named.isEmpty() ? listed(lines) : fromDynamicFile(lines, dynamic(named));
             EnsembleConfig proposed = rewritten == null || !reconfigurable ? null : proposed(rewritten);
             return new Configurations(current, proposed == null ? current : proposed);
         } catch (MalformedConfigException e) {
@@ -110,12 +112,6 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
     private static @Nullable String text(Path file) throws IOException {
         // The syntax is defined over ISO 8859-1; other characters are written as escapes.
         return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : null;
-    }
-
-    private static EnsembleConfig fromStaticFile(Map<String, String> entries) throws MalformedConfigException {
-        Map<String, String> lines = new TreeMap<>(entries);
-        lines.keySet().removeIf(key -> !ConfigLines.isMembership(key));
-        return ConfigLines.of(lines);
     }
 
     private EnsembleConfig fromDynamicFile(Map<String, String> entries, Path dynamic)

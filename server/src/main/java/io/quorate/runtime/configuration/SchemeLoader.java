@@ -3,6 +3,7 @@ package io.quorate.runtime.configuration;
 import io.quorate.auth.Scheme;
 import io.quorate.auth.Schemes;
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Loads custom authentication schemes from the class path.
@@ -14,7 +15,8 @@ final class SchemeLoader {
     private SchemeLoader() {}
 
     /// @param key the key that names the class, for error messages
-    static Scheme load(String key, String name) throws InvalidConfigException {
+    /// @param others the schemes whose names are taken
+    static Scheme load(String key, String name, List<Scheme> others) throws InvalidConfigException {
         if (name.startsWith(APACHE)) {
             throw InvalidConfigException.badValue(
                     key, name, "one of ZooKeeper's schemes ip, digest, sasl, x509 and ensemble, or " + EXPECTED);
@@ -27,7 +29,8 @@ final class SchemeLoader {
                         : invalidSchemeError(key, name, "");
             }
             String word = scheme.word();
-            if (word.isBlank() || Schemes.RESERVED.contains(word)) {
+            boolean isTaken = others.stream().anyMatch(other -> other.word().equals(word));
+            if (word.isBlank() || Schemes.RESERVED.contains(word) || isTaken) {
                 throw InvalidConfigException.badValue(key, name, "a unique scheme name instead of \"" + word + "\"");
             }
             return scheme;

@@ -1,7 +1,6 @@
 package io.quorate.runtime.configuration;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,21 +22,13 @@ public final class ConfigFileWatcher {
     public ConfigFileWatcher(Path file, Consumer<ConfigReload> onReload) {
         this.file = file;
         this.onReload = onReload;
-        try {
-            start = text();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot reread " + file, e);
-        }
+        start = ConfigText.reread(file);
         last = start;
-    }
-
-    private String text() throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
     public void poll() {
         try {
-            String now = text();
+            String now = Files.readString(file, StandardCharsets.ISO_8859_1);
             if (!now.equals(last)) {
                 last = now;
                 reload(ConfigReload.of(file, start, now, System.getProperties()));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A reconfiguration writes its files beside the static file, or in `reconfigDirectory` if that key is set.
 /// Once `reconfigDirectory` has a file with the static file's name, that file defines the membership.
-public final class DynamicFiles {
+public record DynamicFiles(FileSource source, Consumer<String> warnings) {
     /// Separates the static file's name from the version, or from `next`.
     static final String INFIX = ".dynamic.";
 
@@ -34,14 +34,6 @@ public final class DynamicFiles {
         /// Returns the text of `file`; null if it does not exist.
         @Nullable
         String of(Path file) throws IOException;
-    }
-
-    private final FileSource source;
-    private final Consumer<String> warnings;
-
-    private DynamicFiles(FileSource source, Consumer<String> warnings) {
-        this.source = source;
-        this.warnings = warnings;
     }
 
     /// @param entries the entries of the static file
@@ -60,8 +52,10 @@ public final class DynamicFiles {
 
     /// The members that the static file lists, whatever reconfigurations have made of them.
     static EnsembleConfig listed(Map<String, String> entries) throws InvalidConfigException {
+        Map<String, String> lines = new TreeMap<>(entries);
+        lines.keySet().removeIf(key -> !ConfigLines.isMembership(key));
         try {
-            return fromStaticFile(entries);
+            return ConfigLines.of(lines);
         } catch (MalformedConfigException e) {
             throw new InvalidConfigException(e);
         }
@@ -82,7 +76,7 @@ public final class DynamicFiles {
         }
         String named = lines.getOrDefault(KEY, "");
         try {
-            EnsembleConfig current = named.isEmpty() ? fromStaticFile(lines) : fromDynamicFile(lines, dynamic(named));
+            EnsembleConfig current = named.isEmpty() ? listed(lines) : fromDynamicFile(lines, dynamic(named));
             EnsembleConfig proposed = rewritten == null || !reconfigurable ? null : proposed(rewritten);
             return new Configurations(current, proposed == null ? current : proposed);
         } catch (MalformedConfigException e) {
@@ -118,12 +112,6 @@ public final class DynamicFiles {
     private static @Nullable String text(Path file) throws IOException {
         // The syntax is defined over ISO 8859-1; other characters are written as escapes.
         return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : null;
-    }
-
-    private static EnsembleConfig fromStaticFile(Map<String, String> entries) throws MalformedConfigException {
-        Map<String, String> lines = new TreeMap<>(entries);
-        lines.keySet().removeIf(key -> !ConfigLines.isMembership(key));
-        return ConfigLines.of(lines);
     }
 
     private EnsembleConfig fromDynamicFile(Map<String, String> entries, Path dynamic)

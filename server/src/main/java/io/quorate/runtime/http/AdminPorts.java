@@ -21,17 +21,11 @@ import org.slf4j.LoggerFactory;
 
 /// Opens the admin port and the metrics ports. If one is in use, the server still serves clients: several
 /// servers on one machine often share the same default port.
-public final class AdminPorts {
+public record AdminPorts(ShutdownSequence shutdown) {
     private static final Logger LOG = LoggerFactory.getLogger(AdminPorts.class);
 
     /// `false` leaves out the console. The container image sets it where it opens the port to other machines.
     private static final String CONSOLE_PROPERTY = "io.quorate.console";
-
-    private final ShutdownSequence shutdown;
-
-    private AdminPorts(ShutdownSequence shutdown) {
-        this.shutdown = shutdown;
-    }
 
     public static void open(
             ServerConfig config, LiveServerStats stats, SnapshotEndpoints snapshots, ShutdownSequence shutdown) {
@@ -47,7 +41,7 @@ public final class AdminPorts {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
                     .filter(found -> hasConsole)
-                    .map(found -> found.get().open(stats, stats.recentEvents(), stats::clientAddress, config))
+                    .map(found -> found.get().open(stats))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             WebHandler adminPages = new LazyHandler(
@@ -61,10 +55,7 @@ public final class AdminPorts {
                     admin.token() == null ? adminPages : new TokenAuthenticator(admin.token(), adminPages));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
-            WebHandler page = new LazyHandler(() -> {
-                Prometheus prometheus = new Prometheus(stats, window, metrics.withJvm());
-                return request -> AdminPages.metrics(prometheus, request);
-            });
+            WebHandler page = new LazyHandler(() -> new Prometheus(stats, window, metrics.withJvm()));
             ports.open(
                     "Prometheus",
                     metrics.tls() == null ? "metricsProvider.httpPort" : "metricsProvider.httpsPort",

@@ -15,7 +15,8 @@ final class CommandsTest {
     }
 
     private static String answer(String name, Status status, Map<String, String> parameters) {
-        return new Commands(new FixedServerStats(status)).answer(name, parameters);
+        Commands commands = new Commands(new FixedServerStats(status));
+        return commands.answer(commands.named(name), parameters);
     }
 
     @Test
@@ -126,7 +127,7 @@ final class CommandsTest {
     void theNamesAreInOrder() {
         Commands commands = new Commands(new FixedServerStats(FixedServerStats.STANDALONE));
         assertThat(commands.names()).isSorted().contains("ruok", "zabstate");
-        assertThat(commands.isChange("srst")).isTrue();
-        assertThat(commands.isChange("stat")).isFalse();
+        assertThat(commands.named("srst").isChange()).isTrue();
+        assertThat(commands.named("stat").isChange()).isFalse();
     }
 }

@@ -99,19 +99,17 @@ public final class BackupCommand extends Subcommand {
             throw new CommandException("--chapter-size is " + chapterMib + ", expected 1 or more.");
         }
         ClientConfiguration secured = client.read();
-        BackupWriter.Source source = new BackupWriter.Source(quorumPorts(secured), security(secured), localLog());
+        Path file = configuration.file();
+        ConfiguredServer configured = file == null ? null : ConfiguredServer.read(file, null, null);
+        List<ServerEntry> members = configured == null ? askMembers(secured) : configured.servers();
+        Path log = configured == null ? null : configured.log();
+        BackupWriter.Source source = new BackupWriter.Source(
+                quorumPorts(members),
+                security(secured),
+                log == null ? null : log.resolve(ConfiguredServer.VERSION_DIRECTORY));
         try (BackupWriter writer = new BackupWriter(archive, source, (long) chapterMib << 20, news)) {
             return writer.write(follow);
         }
-    }
-
-    /// Returns the log directory of the configured server, if that server is on this machine.
-    private @Nullable Path localLog() throws IOException {
-        Path config = configuration.file();
-        Path log = config == null
-                ? null
-                : ConfiguredServer.read(config, null, null).log();
-        return log == null ? null : log.resolve(ConfiguredServer.VERSION_DIRECTORY);
     }
 
     /// Writes the current state as one snapshot that any server can start with.
@@ -136,8 +134,7 @@ public final class BackupCommand extends Subcommand {
         }
     }
 
-    private List<InetSocketAddress> quorumPorts(ClientConfiguration secured) throws IOException, InterruptedException {
-        List<ServerEntry> members = members(secured);
+    private static List<InetSocketAddress> quorumPorts(List<ServerEntry> members) {
         if (members.isEmpty()) {
             throw new CommandException(
                     "No servers are known. Name a configuration that lists them (--config ZOO_CFG), or"
@@ -164,11 +161,7 @@ public final class BackupCommand extends Subcommand {
         }
     }
 
-    private List<ServerEntry> members(ClientConfiguration secured) throws IOException, InterruptedException {
-        Path config = configuration.file();
-        if (config != null) {
-            return ConfiguredServer.read(config, null, null).servers();
-        }
+    private List<ServerEntry> askMembers(ClientConfiguration secured) throws InterruptedException {
         if (servers == null) {
             return List.of();
         }

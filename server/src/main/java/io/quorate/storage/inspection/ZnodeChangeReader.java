@@ -6,6 +6,7 @@ import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.inspection.ZnodeChange.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +41,14 @@ public final class ZnodeChangeReader implements SnapshotSink {
 
     private void add(TxnHeader header, Txn txn) {
         switch (txn) {
-            case Txn.Create create -> created(header, create);
-            case Txn.Delete(var ignored, String path) -> deleted(header, path, "");
-            case Txn.SetData(var ignored, String path, byte[] after, int version) -> {
-                if (filter.test(path)) {
-                    emit(header, path, ZnodeChange.Kind.DATA_CHANGED, after, null, "version " + version);
-                }
-            }
-            case Txn.SetAcl(String path, var acl, int ignored) -> {
-                if (filter.test(path)) {
-                    emit(header, path, ZnodeChange.Kind.ACL_CHANGED, data.get(path), acl, acl.toString());
-                }
-            }
+            case Txn.ZnodeTxn other when !filter.test(other.path()) -> {}
+            case Txn.Create create ->
+                emit(header, create.path(), Kind.CREATED, create.data(), create.acl(), lifetime(create));
+            case Txn.Delete(var ignored, String path) -> emit(header, path, Kind.DELETED, null, null, "");
+            case Txn.SetData(var ignored, String path, byte[] after, int version) ->
+                emit(header, path, Kind.DATA_CHANGED, after, null, "version " + version);
+            case Txn.SetAcl(String path, var acl, int ignored) ->
+                emit(header, path, Kind.ACL_CHANGED, data.get(path), acl, acl.toString());
             case Txn.Multi(List<Txn> members) -> {
                 if (members.stream().noneMatch(Txn.Failed.class::isInstance)) {
                     members.forEach(member -> add(header, member));
@@ -59,7 +56,9 @@ public final class ZnodeChangeReader implements SnapshotSink {
             }
             case Txn.CloseSession(List<String> ephemerals) -> {
                 if (ephemerals != null) {
-                    ephemerals.forEach(path -> deleted(header, path, "its session ended"));
+                    ephemerals.stream()
+                            .filter(filter)
+                            .forEach(path -> emit(header, path, Kind.DELETED, null, null, "its session ended"));
                 }
             }
             // These txns change no znode.
@@ -69,29 +68,14 @@ public final class ZnodeChangeReader implements SnapshotSink {
         }
     }
 
-    private void created(TxnHeader header, Txn.Create create) {
-        if (filter.test(create.path())) {
-            String kind = create.ephemeral()
-                    ? "ephemeral"
-                    : create.ttlMillis() > 0 ? "for " + create.ttlMillis() + " ms without a change" : "";
-            emit(header, create.path(), ZnodeChange.Kind.CREATED, create.data(), create.acl(), kind);
-        }
-    }
-
-    private void deleted(TxnHeader header, String path, String reason) {
-        if (filter.test(path)) {
-            emit(header, path, ZnodeChange.Kind.DELETED, null, null, reason);
-            data.remove(path);
-        }
+    private static String lifetime(Txn.Create create) {
+        return create.ephemeral()
+                ? "ephemeral"
+                : create.ttlMillis() > 0 ? "for " + create.ttlMillis() + " ms without a change" : "";
     }
 
     private void emit(
-            TxnHeader header,
-            String path,
-            ZnodeChange.Kind kind,
-            byte @Nullable [] after,
-            @Nullable List<Acl> acl,
-            String detail) {
+            TxnHeader header, String path, Kind kind, byte @Nullable [] after, @Nullable List<Acl> acl, String detail) {
         consumer.accept(new ZnodeChange(header, path, kind, data.get(path), after, acl, detail));
         updateData(path, after);
     }

@@ -103,7 +103,7 @@ public final class OverlayDisk implements Disk {
     public Output create(Path file) {
         deleted.remove(file);
         versions.put(file, new FileVersion(null, 0, new byte[0], 0));
-        return new OverlayOutput(file, null, 0);
+        return new OverlayOutput(file, null, 0, 0);
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class OverlayDisk implements Disk {
         if (version.base() == null || version.kept() < version.size()) {
             throw new IOException(file + " is changed a second time, which a dry run does not support");
         }
-        return new OverlayOutput(file, version.base(), offset);
+        return new OverlayOutput(file, version.base(), offset, version.size());
     }
 
     @Override
@@ -146,38 +146,33 @@ public final class OverlayDisk implements Disk {
         private final ByteArrayOutputStream added = new ByteArrayOutputStream();
         private long size;
 
-        OverlayOutput(Path file, @Nullable Path base, long from) {
+        OverlayOutput(Path file, @Nullable Path base, long from, long size) {
             this.file = file;
             this.base = base;
             this.from = from;
-            FileVersion before = versions.get(file);
-            this.size = before == null ? -1 : before.size();
+            this.size = size;
         }
 
         @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
+        public void write(byte[] bytes, int offset, int length) {
             added.write(bytes, offset, length);
             store();
         }
 
         @Override
-        public void extendTo(long sizeBytes) throws IOException {
-            size = Math.max(size(), sizeBytes);
+        public void extendTo(long sizeBytes) {
+            size = Math.max(size, sizeBytes);
             store();
         }
 
         @Override
-        public void truncateTo(long sizeBytes) throws IOException {
+        public void truncateTo(long sizeBytes) {
             size = sizeBytes;
             store();
         }
 
-        private long size() throws IOException {
-            return size >= 0 ? size : real.size(file);
-        }
-
-        private void store() throws IOException {
-            size = Math.max(size(), from + added.size());
+        private void store() {
+            size = Math.max(size, from + added.size());
             versions.put(file, new FileVersion(base, from, added.toByteArray(), size));
         }
 

@@ -37,7 +37,7 @@ record BackupArchive(Path directory) {
         List<Chapter> chapters = chapters();
         Path next = directory.resolve(CHAPTER + (chapters.isEmpty() ? 1 : number(chapters.getLast()) + 1));
         Chapter.DISK.createDirectories(next);
-        ChapterIndex.EMPTY.write(Chapter.DISK, next);
+        ChapterIndex.EMPTY.write(next);
         return new Chapter(next);
     }
 

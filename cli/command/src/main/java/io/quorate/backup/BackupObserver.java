@@ -44,19 +44,6 @@ final class BackupObserver {
         record OtherHistory(String why) implements End {}
     }
 
-    /// Receives the events of the connection.
-    interface Listener {
-        void report(String message);
-
-        void received(LoggedTxn txn);
-
-        /// The leader has sent the txn with which the chapter's snapshot ends.
-        void snapshotDated(long millis) throws IOException;
-
-        /// Whether to keep following the leader once the chapter is up to date.
-        boolean follows();
-    }
-
     private static final LinkId LINK = new LinkId(-1);
     private static final int CONNECT_MILLIS = 10_000;
 
@@ -73,7 +60,7 @@ final class BackupObserver {
     private final QuorumPort port;
     private final ReceivedEvents received;
     private final ChapterWriter chapter;
-    private final Listener listener;
+    private final BackupWriter writer;
 
     /// Proposed and not committed yet.
     private final ArrayDeque<LoggedTxn> proposed = new ArrayDeque<>();
@@ -104,11 +91,11 @@ final class BackupObserver {
             ReceivedEvents received,
             ChapterWriter chapter,
             boolean repeatsLastTxn,
-            Listener listener) {
+            BackupWriter writer) {
         this.port = port;
         this.received = received;
         this.chapter = chapter;
-        this.listener = listener;
+        this.writer = writer;
         Zxid last = chapter.isEmpty() ? Zxid.ZERO : chapter.last();
         awaitsLastTxn = repeatsLastTxn && !last.isEpochStart();
         if (awaitsLastTxn) {
@@ -183,7 +170,7 @@ final class BackupObserver {
             case Event.FromLeader(var ignored, var message) -> handle(message);
             case Event.SnapshotReceived(var ignored, Tree tree) -> {
                 chapter.install(tree, snapshotAtMillis);
-                listener.report("Received " + tree.znodeCount() + " znodes as they were at " + tree.zxid() + ".");
+                writer.report("Received " + tree.znodeCount() + " znodes as they were at " + tree.zxid() + ".");
             }
             case Event.LinkLost ignored -> end = lost();
             default -> {
@@ -256,8 +243,8 @@ final class BackupObserver {
             String fault = chapter.append(txn, upToDate);
             end = fault == null ? null : new End.OtherHistory(fault);
             sameHistory = true;
-            listener.received(txn);
-            if (end == null && upToDate && !listener.follows()) {
+            writer.received(txn);
+            if (end == null && upToDate && !writer.follows()) {
                 confirm(0);
             }
         }
@@ -269,7 +256,7 @@ final class BackupObserver {
         if (!sameHistory) {
             end = lacksLastTxn();
         } else if (chapter.history().lastTxn() == null) {
-            listener.snapshotDated(txn.header().timeMillis());
+            writer.snapshotDated(txn.header().timeMillis());
         }
     }
 
@@ -286,7 +273,7 @@ final class BackupObserver {
             upToDate = true;
             chapter.saveEpochs(epoch);
             confirm(askedAtMillis);
-            listener.report("In step with the leader of epoch " + epoch + " at " + chapter.last() + ".");
+            writer.report("In step with the leader of epoch " + epoch + " at " + chapter.last() + ".");
         }
     }
 
@@ -307,7 +294,7 @@ final class BackupObserver {
     private void confirm(long millis) throws IOException {
         chapter.confirm(sameHistory ? millis : 0, servers);
         confirmedAtMillis = System.currentTimeMillis();
-        end = listener.follows() ? null : new End.Complete();
+        end = writer.follows() ? null : new End.Complete();
     }
 
     private void send(PeerMessage message) {

@@ -6,7 +6,7 @@ import io.quorate.command.Progress;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.runtime.disk.TreeReceiver;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.log.LogReader;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.quorum.QuorumPort;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the history of an ensemble into an archive, with a new {@link BackupObserver} for each connection, and
 /// decides when a chapter begins.
-final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
+final class BackupWriter implements AutoCloseable {
     /// Where the history comes from.
     ///
     /// @param leaders the quorum ports of all members
@@ -44,7 +44,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
 
     /// Reads records of any `jute.maxbuffer`, and accepts no connections.
     private static final QuorumSettings QUORUM = new QuorumSettings(
-            List.of(new InetSocketAddress(0)), List.of(), DataFileReader.MAX_RECORD_BYTES, 1 << 20, 1, 100);
+            List.of(new InetSocketAddress(0)), List.of(), LogReader.TOOL_MAX_RECORD_BYTES, 1 << 20, 1, 100);
 
     private final BackupArchive archive;
     private final Source source;
@@ -214,8 +214,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         }
     }
 
-    @Override
-    public void report(String message) {
+    void report(String message) {
         progress.hide();
         if (follow || !message.equals(lastReport)) {
             report.accept(message);
@@ -223,14 +222,13 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         lastReport = message;
     }
 
-    @Override
-    public void received(LoggedTxn txn) {
+    void received(LoggedTxn txn) {
         receivedUpToMillis = txn.header().timeMillis();
         receivedTxns.incrementAndGet();
     }
 
-    @Override
-    public void snapshotDated(long millis) throws IOException {
+    /// The leader has sent the txn with which the chapter's snapshot ends.
+    void snapshotDated(long millis) throws IOException {
         try {
             Span before = archive.spanBefore(chapter.chapter());
             // If the ensemble went back to an older state, it has not been in that state ever since the txn's time.
@@ -242,8 +240,8 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         }
     }
 
-    @Override
-    public boolean follows() {
+    /// Whether to keep following the leader once the chapter is up to date.
+    boolean follows() {
         return follow && !chapter.isFull(chapterBytes);
     }
 

@@ -6,10 +6,9 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.storage.Disk;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageFailure;
-import io.quorate.storage.directory.EpochFiles;
-import io.quorate.storage.directory.NumberFile;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.inspection.NumberSummary;
+import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +29,8 @@ record Chapter(Path directory) {
         return directory.resolve(ConfiguredServer.VERSION_DIRECTORY);
     }
 
-    List<Path> logs() throws IOException {
-        return Files.isDirectory(files()) ? new DataFileReader(DISK).logs(files()) : List.of();
+    List<LogFile> logs() throws IOException {
+        return Files.isDirectory(files()) ? LogFile.in(DISK, files()) : List.of();
     }
 
     /// Returns the snapshot that the chapter starts with, or null if there is none.
@@ -44,7 +43,7 @@ record Chapter(Path directory) {
     /// Returns the index, with a span that includes the confirmed txns written after it. Reads only the start
     /// and the end of the log; {@link ChapterReplay} verifies the rest.
     ChapterIndex index() throws IOException {
-        ChapterIndex index = ChapterIndex.read(DISK, directory);
+        ChapterIndex index = ChapterIndex.read(directory);
         if (index == null) {
             index = new ChapterIndex(spanOfSnapshot(), true, List.of());
         }
@@ -68,7 +67,9 @@ record Chapter(Path directory) {
             throw new CommandException("There is no snapshot in " + files() + ".");
         }
         // An empty tree is written before the leader has answered.
-        if (snapshot == null || (snapshot.zxid().equals(Zxid.ZERO) && epoch(files(), EpochFiles.CURRENT) == 0)) {
+        if (snapshot == null
+                || (snapshot.zxid().equals(Zxid.ZERO)
+                        && epoch(Inspection.local().currentEpoch(files())) == 0)) {
             return null;
         }
         long millis = Files.getLastModifiedTime(snapshot.path()).toMillis();
@@ -78,10 +79,10 @@ record Chapter(Path directory) {
     }
 
     /// Returns the first and last txn of the first non-empty file, or an empty list if all files are empty.
-    static List<TxnHeader> firstAndLastTxn(List<Path> logs) throws IOException {
+    static List<TxnHeader> firstAndLastTxn(List<LogFile> logs) throws IOException {
         List<TxnHeader> ends = new ArrayList<>();
         for (int i = 0; i < logs.size() && ends.isEmpty(); i++) {
-            DataFileReader.End unused = new DataFileReader(DISK).read(logs.get(i), txn -> {
+            var unused = Inspection.local().read(logs.get(i), txn -> {
                 if (ends.size() == 2) {
                     ends.removeLast();
                 }
@@ -91,24 +92,30 @@ record Chapter(Path directory) {
         return ends;
     }
 
+    /// Returns the log files that may have `zxid` or later txns. Damage in older ones does not matter.
+    static List<LogFile> logsFrom(Zxid zxid, List<LogFile> logs) {
+        int first = 0;
+        while (first + 1 < logs.size() && logs.get(first + 1).first().isAtMost(zxid)) {
+            first++;
+        }
+        return logs.subList(first, logs.size());
+    }
+
     /// Returns the highest epoch in the file names and epoch files of a `version-2` directory, or 0 if there is none.
     static long highestEpoch(Path files) throws IOException {
         if (!Files.isDirectory(files)) {
             return 0;
         }
-        long highest = Math.max(epoch(files, EpochFiles.ACCEPTED), epoch(files, EpochFiles.CURRENT));
+        Inspection inspection = Inspection.local();
+        long highest = Math.max(epoch(inspection.acceptedEpoch(files)), epoch(inspection.currentEpoch(files)));
         for (SnapshotFile snapshot : SnapshotFile.in(DISK, files)) {
             highest = Math.max(highest, snapshot.zxid().epoch());
         }
         return highest;
     }
 
-    private static long epoch(Path files, String name) throws IOException {
-        try {
-            return new NumberFile(DISK, files, name).read().orElse(0);
-        } catch (StorageFailure ignored) {
-            // A damaged epoch file must not prevent a restore. The other file has nearly the same number.
-            return 0;
-        }
+    /// A damaged epoch file must not prevent a restore. The other file has nearly the same number.
+    private static long epoch(NumberSummary file) {
+        return file.number().orElse(0);
     }
 }

@@ -1,12 +1,13 @@
 package io.quorate.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.LocalFiles;
 import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -37,14 +38,13 @@ record ChapterIndex(@Nullable Span span, boolean confirmed, List<Long> servers) 
     private static final String NAME = "index";
 
     /// @return null for a chapter of release 0.2.0 or older, which has none
-    static @Nullable ChapterIndex read(Disk disk, Path chapter) throws IOException {
+    static @Nullable ChapterIndex read(Path chapter) throws IOException {
         Path file = chapter.resolve(NAME);
-        if (!disk.exists(file)) {
+        if (!Files.exists(file)) {
             return null;
         }
-        try (InputStream in = disk.read(file, 0)) {
-            Properties values = new Properties();
-            values.load(in);
+        try {
+            Properties values = LocalFiles.readProperties(file, ISO_8859_1);
             Span span = values.containsKey("first")
                     ? new Span(
                             zxid(values, "first"),
@@ -80,20 +80,20 @@ record ChapterIndex(@Nullable Span span, boolean confirmed, List<Long> servers) 
     }
 
     /// Replaces the file in one step; durable when this returns.
-    void write(Disk disk, Path chapter) throws IOException {
+    void write(Path chapter) throws IOException {
         String text = span == null
                 ? ""
                 : "first=" + span.first() + "\nfrom=" + Instant.ofEpochMilli(span.fromMillis()) + "\nlast="
                         + span.last() + "\nuntil=" + Instant.ofEpochMilli(span.untilMillis()) + "\n";
         text += "confirmed=" + confirmed + "\nservers="
                 + servers.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\n";
-        byte[] bytes = text.getBytes(UTF_8);
+        byte[] bytes = text.getBytes(ISO_8859_1);
         Path unfinished = chapter.resolve("unfinished-" + NAME);
-        try (Disk.Output out = disk.create(unfinished)) {
+        try (Disk.Output out = Chapter.DISK.create(unfinished)) {
             out.write(bytes, 0, bytes.length);
             out.sync();
         }
-        disk.rename(unfinished, chapter.resolve(NAME));
-        disk.syncDirectory(chapter);
+        Chapter.DISK.rename(unfinished, chapter.resolve(NAME));
+        Chapter.DISK.syncDirectory(chapter);
     }
 }

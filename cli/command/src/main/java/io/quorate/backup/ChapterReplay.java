@@ -5,14 +5,15 @@ import io.quorate.command.Progress;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnHeader;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogTail;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,12 @@ final class ChapterReplay {
     ///
     /// @param name of the files, for the progress line
     static Result of(
-            String name, SnapshotFile snapshot, List<Path> logs, Span indexed, PointInTime moment, Progress progress)
+            String name, SnapshotFile snapshot, List<LogFile> logs, Span indexed, PointInTime moment, Progress progress)
             throws IOException {
         progress.show(() -> name + ": reading the snapshot");
         TreeBuilder builder = new TreeBuilder(TtlForms.MARKED);
         try {
-            snapshot.read(Chapter.DISK, DataFileReader.MAX_RECORD_BYTES, builder);
+            snapshot.read(Chapter.DISK, LogReader.TOOL_MAX_RECORD_BYTES, builder);
         } catch (MalformedException | IOException e) {
             return unreadable(snapshot.path() + " cannot be read: " + e.getMessage());
         }
@@ -72,11 +73,11 @@ final class ChapterReplay {
         return new Result(Tree.initial(), null, null, fault);
     }
 
-    private Result replay(String name, List<Path> logs, Progress progress) throws IOException {
+    private Result replay(String name, List<LogFile> logs, Progress progress) throws IOException {
         for (int i = 0; i < logs.size() && result == null; i++) {
             String place = "%s: log file %d of %d, ".formatted(name, i + 1, logs.size());
             progress.show(() -> place + txns + " txns replayed");
-            DataFileReader.End end = new DataFileReader(Chapter.DISK).read(logs.get(i), this::apply);
+            Inspection.LogEnd end = Inspection.local().read(logs.get(i), this::apply);
             // If the backup was killed, its last file may end in a partial txn. The next backup copies that txn
             // again.
             boolean mayBeCut = i == logs.size() - 1 && end.tail() != LogTail.DAMAGED;

@@ -9,7 +9,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.directory.TreeLoader;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.log.LogReader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ChapterWriter implements AutoCloseable {
     private static final long PREALLOCATED_BYTES = 1 << 20;
     private static final StorageSettings SETTINGS =
-            new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, DataFileReader.MAX_RECORD_BYTES, true, true, false);
+            new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, LogReader.TOOL_MAX_RECORD_BYTES, true, true, false);
 
     private final Chapter chapter;
     private final DataDirectory files;
@@ -213,7 +213,7 @@ final class ChapterWriter implements AutoCloseable {
 
     private void save(ChapterIndex next) throws IOException {
         flush();
-        next.write(Chapter.DISK, chapter.directory());
+        next.write(chapter.directory());
         index = next;
     }
 

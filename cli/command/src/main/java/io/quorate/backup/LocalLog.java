@@ -2,7 +2,7 @@ package io.quorate.backup;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import java.io.IOException;
@@ -40,10 +40,9 @@ final class LocalLog {
         List<LogFile> files = Files.isReadable(directory) ? LogFile.in(Chapter.DISK, directory) : List.of();
         LocalLog log = new LocalLog(chapter, upTo, copied);
         try {
-            for (int i = 0; i < files.size() && !log.done; i++) {
-                boolean isOld = i + 1 < files.size() && files.get(i + 1).first().isAtMost(before);
-                if (!isOld) {
-                    log.read(files.get(i));
+            for (LogFile file : Chapter.logsFrom(before, files)) {
+                if (!log.done) {
+                    log.read(file);
                 }
             }
         } catch (UncheckedIOException e) {
@@ -53,11 +52,11 @@ final class LocalLog {
     }
 
     private void read(LogFile file) {
-        try (LogReader header = LogReader.open(Chapter.DISK, file, DataFileReader.MAX_RECORD_BYTES)) {
+        try (LogReader header = LogReader.open(Chapter.DISK, file, LogReader.TOOL_MAX_RECORD_BYTES)) {
             // ZooKeeper's files do not record the previous zxid.
             previous = header.previous().equals(Zxid.ZERO) ? previous : header.previous();
             // Txns after a damaged or partial record cannot continue the chapter, so the damage is not reported.
-            DataFileReader.End unused = new DataFileReader(Chapter.DISK).read(file.path(), this::append);
+            var unused = Inspection.local().read(file, this::append);
         } catch (IOException ignored) {
             // The file was purged or is not readable by this user. The leader's snapshot is used instead.
             done = true;

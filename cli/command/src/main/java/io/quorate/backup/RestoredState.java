@@ -98,9 +98,14 @@ record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
                             ? "Nothing of this chapter can be restored; 'quorate backup verify' lists the others."
                             : "This chapter can be restored " + whole + "."));
         }
+        return of(result, from.span(), from.servers());
+    }
+
+    /// @param result without a fault
+    static RestoredState of(ChapterReplay.Result result, Span span, List<Long> servers) {
         TxnHeader last = result.lastTxn();
-        Instant since = Instant.ofEpochMilli(last == null ? from.span().fromMillis() : last.timeMillis());
-        return new RestoredState(result.tree(), since, from.span(), from.servers());
+        Instant since = Instant.ofEpochMilli(last == null ? span.fromMillis() : last.timeMillis());
+        return new RestoredState(result.tree(), since, span, servers);
     }
 
     private static CommandException missing(PointInTime moment, List<Span> spans) {

@@ -11,7 +11,6 @@ import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +49,7 @@ record ServerHistory(Path snapshots, Path logs) {
                     + " zxid that 'quorate history' shows, such as --before 0x10000002a.");
         }
         List<LogFile> files = LogFile.in(Chapter.DISK, logs);
-        List<TxnHeader> ends = Chapter.firstAndLastTxn(
-                files.reversed().stream().map(LogFile::path).toList());
+        List<TxnHeader> ends = Chapter.firstAndLastTxn(files.reversed());
         if (ends.isEmpty()) {
             throw new CommandException(
                     "There is no txn log in " + logs + ". If the server has a dataLogDir, name its files with --log.");
@@ -69,12 +67,10 @@ record ServerHistory(Path snapshots, Path logs) {
             long written = Files.getLastModifiedTime(snapshot.path()).toMillis();
             Span span = Span.at(snapshot.zxid(), written)
                     .extendedTo(last, ends.getLast().timeMillis());
-            ChapterReplay.Result result =
-                    ChapterReplay.of(logs.toString(), snapshot, after(snapshot, files), span, moment, progress);
+            List<LogFile> later = Chapter.logsFrom(snapshot.zxid().next(), files);
+            ChapterReplay.Result result = ChapterReplay.of(logs.toString(), snapshot, later, span, moment, progress);
             if (result.fault() == null) {
-                TxnHeader txn = result.lastTxn();
-                Instant since = Instant.ofEpochMilli(txn == null ? written : txn.timeMillis());
-                return new RestoredState(result.tree(), since, span, List.of());
+                return RestoredState.of(result, span, List.of());
             }
             fault = fault == null ? result.fault() : fault;
         }
@@ -83,16 +79,6 @@ record ServerHistory(Path snapshots, Path logs) {
                 fault != null
                         ? fault
                         : "the oldest snapshot is at " + newestFirst.getLast().zxid());
-    }
-
-    /// The log files that may have txns after the snapshot. Damage in older ones does not matter.
-    private static List<Path> after(SnapshotFile snapshot, List<LogFile> files) {
-        int first = 0;
-        while (first + 1 < files.size()
-                && files.get(first + 1).first().isAtMost(snapshot.zxid().next())) {
-            first++;
-        }
-        return files.stream().skip(first).map(LogFile::path).toList();
     }
 
     private CommandException missing(Zxid wanted, String reason) {

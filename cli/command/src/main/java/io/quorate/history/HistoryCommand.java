@@ -3,16 +3,15 @@ package io.quorate.history;
 import io.quorate.command.DataDirectoryOptions;
 import io.quorate.command.PrintableText;
 import io.quorate.command.Subcommand;
-import io.quorate.model.Zxid;
 import io.quorate.shell.format.JsonLine;
-import io.quorate.storage.RealDisk;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.ZnodeChange;
 import io.quorate.storage.inspection.ZnodeChangeReader;
+import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogTail;
+import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -43,38 +42,36 @@ public final class HistoryCommand extends Subcommand {
     @Option(names = "--json", description = "Print each change as a JSON object on one line.")
     private boolean json;
 
+    private boolean found;
+
     @Override
     protected int run() throws IOException {
         String wanted = path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         if (!wanted.startsWith("/")) {
             return fail(2, "'" + path + "' is not a path of a znode: paths begin with /.");
         }
-        DataFileReader reader = new DataFileReader(new RealDisk());
-        int[] count = new int[1];
+        Inspection files = Inspection.local();
         Predicate<String> concerns = below ? other -> ZnodePaths.isWithin(other, wanted) : wanted::equals;
         ZnodeChangeReader changes = new ZnodeChangeReader(concerns, change -> {
-            count[0]++;
+            found = true;
             say(json ? json(change) : PrintableText.of(ZnodeChangeText.line(change)));
         });
-        List<Path> logs = reader.logs(place.logs(commandLine()));
-        begin(reader, logs, changes);
-        for (Path log : logs) {
-            DataFileReader.End end = reader.read(log, changes::add);
+        List<LogFile> logs = LogFile.in(files.disk(), place.logs(commandLine()));
+        if (!logs.isEmpty()) {
+            // A snapshot that is old enough has what existed before the log begins.
+            Optional<SnapshotFile> snapshot = files.newestSnapshot(
+                    place.snapshots(commandLine()), logs.getFirst().first());
+            if (snapshot.isPresent()) {
+                snapshot.get().read(files.disk(), files.maxRecordBytes(), changes);
+            }
+        }
+        for (LogFile log : logs) {
+            Inspection.LogEnd end = files.read(log, changes::add);
             if (end.tail() != LogTail.CLEAN) {
                 warn(end.problem());
             }
         }
-        return count[0] == 0 ? fail(1, "The log that is left does not tell of " + wanted + ".") : 0;
-    }
-
-    /// Reads what existed before the log begins from a snapshot, if one is old enough.
-    private void begin(DataFileReader reader, List<Path> logs, ZnodeChangeReader changes) throws IOException {
-        if (logs.isEmpty()) {
-            return;
-        }
-        String name = logs.getFirst().getFileName().toString();
-        Zxid first = new Zxid(Long.parseUnsignedLong(name.substring(name.indexOf('.') + 1), 16));
-        Optional<Zxid> unused = reader.readSnapshotAtOrBefore(place.snapshots(commandLine()), first, changes);
+        return found ? 0 : fail(1, "The log that is left does not tell of " + wanted + ".");
     }
 
     private static String json(ZnodeChange change) {

@@ -5,7 +5,7 @@ import io.quorate.command.LocalFiles;
 import io.quorate.command.Subcommand;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.Purge;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.log.LogReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.DateFormat;
@@ -44,7 +44,7 @@ public final class CleanupCommand extends Subcommand {
         Path logs = place.logs(commandLine());
         Map<Path, Long> times = modified(snapshots);
         times.putAll(modified(logs));
-        Purge purge = new Purge(new RealDisk(), snapshots, logs, DataFileReader.MAX_RECORD_BYTES, retain);
+        Purge purge = new Purge(new RealDisk(), snapshots, logs, LogReader.TOOL_MAX_RECORD_BYTES, retain);
         purge.verify();
         for (Path file : purge.execute()) {
             String time = DateFormat.getDateTimeInstance().format(times.getOrDefault(file, 0L));

@@ -3,8 +3,7 @@ package io.quorate.toolkit;
 import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import io.quorate.protocol.MalformedException;
-import io.quorate.storage.RealDisk;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.inspection.Inspection;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
@@ -89,7 +88,7 @@ public final class CompareCommand extends Subcommand {
         TreeBuilder builder = new TreeBuilder();
         Tree tree;
         try {
-            tree = builder.build(new DataFileReader(new RealDisk()).read(file, builder));
+            tree = builder.build(Inspection.local().read(file, builder));
         } catch (MalformedException e) {
             throw new ParameterException(commandLine(), file + " is damaged: " + e.getMessage(), e);
         }

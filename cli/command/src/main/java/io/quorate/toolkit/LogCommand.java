@@ -8,8 +8,8 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.OversizedRecord;
-import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.storage.log.LogCopy;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogRecords;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,7 +85,7 @@ public final class LogCommand extends Subcommand {
         try (records) {
             return dump || !(chop || recover) ? dump(records) : chop ? chop(records) : recover(records);
         } catch (MalformedException ignored) {
-            OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, DataFileReader.MAX_RECORD_BYTES);
+            OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, LogReader.TOOL_MAX_RECORD_BYTES);
             return fail(
                     1,
                     oversize == null

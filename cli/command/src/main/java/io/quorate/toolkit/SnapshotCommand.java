@@ -8,7 +8,8 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.DigestAt;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.OversizedRecord;
-import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.log.LogReader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
@@ -59,10 +60,10 @@ public final class SnapshotCommand extends Subcommand {
         TreeBuilder builder = new TreeBuilder();
         Zxid named;
         try {
-            named = new DataFileReader(new RealDisk()).read(file, builder);
+            named = Inspection.local().read(file, builder);
         } catch (MalformedException e) {
             OversizedRecord oversize =
-                    OversizedRecord.inSnapshot(new RealDisk(), file, DataFileReader.MAX_RECORD_BYTES);
+                    OversizedRecord.inSnapshot(new RealDisk(), file, LogReader.TOOL_MAX_RECORD_BYTES);
             return fail(
                     1,
                     oversize == null

@@ -222,7 +222,8 @@ final class BackupOfEnsembleTest {
             Stat _ = create("/app/" + i);
             String _ = backUp();
         }
-        Path first = new Chapter(archive().resolve("chapter-1")).logs().getFirst();
+        Path first =
+                new Chapter(archive().resolve("chapter-1")).logs().getFirst().path();
         try (var log = new RandomAccessFile(first.toFile(), "rw")) {
             log.seek(120);
             log.write(new byte[] {1, 2, 3, 4, 5});

@@ -15,6 +15,7 @@ import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.log.LogFile;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -160,15 +161,14 @@ final class RestoreCommandTest {
             assertThat(writer.append(history.txns().get(2), false)).isNull();
             writer.confirm(35_000, List.of());
         }
-        Files.delete(chapter.logs().getLast());
+        Files.delete(chapter.logs().getLast().path());
         assertThat(restore("end").refused()).contains("the log ends at 0x100000002, expected 0x100000003");
     }
 
     @Test
     void newDirectoriesGetAMyidAndAnEpochAboveAllOthers() throws IOException {
         Chapter chapter = chapter(1, history.states().get(2), 25, history.txns(3, 4));
-        new ChapterIndex(Span.at(Zxid.of(1, 2), 25_000), true, List.of(4L, 7L))
-                .write(Chapter.DISK, chapter.directory());
+        new ChapterIndex(Span.at(Zxid.of(1, 2), 25_000), true, List.of(4L, 7L)).write(chapter.directory());
         Path one = directory.resolve("one");
         Path other = directory.resolve("other");
 
@@ -205,7 +205,7 @@ final class RestoreCommandTest {
         for (Chapter part : List.of(
                 chapter(1, history.states().get(2), 25, history.txns(3, 4)),
                 chapter(2, history.states().get(7), 75, history.txns(8, 9)))) {
-            for (Path file : part.logs()) {
+            for (Path file : part.logs().stream().map(LogFile::path).toList()) {
                 Files.move(file, log.resolve(file.getFileName()));
             }
             Path snapshot = Objects.requireNonNull(part.snapshot()).path();

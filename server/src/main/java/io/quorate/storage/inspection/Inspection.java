@@ -3,8 +3,11 @@ package io.quorate.storage.inspection;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSink;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.Disk;
+import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
@@ -23,6 +26,7 @@ import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.log.LogTail;
 import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,13 +34,53 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 
-/// Examines each file of a data directory, intact or not, and changes nothing. Recovery stops at the first
+/// Reads the files of a data directory, intact or not, and changes nothing. Recovery stops at the first
 /// problem; this class lets tools report all of them.
 ///
 /// While a server is writing, the end of the newest log file keeps changing.
 public record Inspection(Disk disk, int maxRecordBytes) {
+    /// For the files of this machine, if the server's `jute.maxbuffer` is not known.
+    public static Inspection local() {
+        return new Inspection(new RealDisk(), LogReader.TOOL_MAX_RECORD_BYTES);
+    }
+
+    /// How a log file ends.
+    ///
+    /// @param problem a message for the user; empty if the file ends cleanly
+    public record LogEnd(LogTail tail, String problem) {}
+
+    /// Passes each txn of a log file to `txns`, in order.
+    public LogEnd read(LogFile log, Consumer<LoggedTxn> txns) throws IOException {
+        try (LogReader reader = LogReader.open(disk, log, maxRecordBytes)) {
+            for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                try {
+                    txns.accept(TxnCodec.decode(entry.bytes()));
+                } catch (MalformedException e) {
+                    return new LogEnd(
+                            LogTail.DAMAGED, log + ": the txn " + entry.zxid() + " cannot be read: " + e.getMessage());
+                }
+            }
+            LogTail tail = LogTail.classify(disk, reader, maxRecordBytes);
+            return new LogEnd(
+                    tail,
+                    tail == LogTail.CLEAN ? "" : log + ": at byte " + reader.validBytes() + ", " + reader.problem());
+        }
+    }
+
+    /// Reads a snapshot file with any name. The suffix of the name determines the compression.
+    ///
+    /// @return the zxid in the name; {@link Zxid#ZERO} if there is none
+    /// @throws MalformedException if the snapshot is damaged
+    public Zxid read(Path snapshot, SnapshotSink sink) throws IOException {
+        String name = snapshot.getFileName().toString();
+        SnapshotFile named = SnapshotFile.of(snapshot.resolveSibling(""), SnapshotFile.PREFIX, name);
+        Zxid zxid = named == null ? Zxid.ZERO : named.zxid();
+        new SnapshotFile(zxid, snapshot, SnapshotForm.Compression.of(name)).read(disk, maxRecordBytes, sink);
+        return zxid;
+    }
+
     /// The log files of `directory`, the oldest first.
     public List<LogSummary> logs(Path directory) throws IOException {
         List<LogSummary> summaries = new ArrayList<>();
@@ -89,8 +133,13 @@ public record Inspection(Disk disk, int maxRecordBytes) {
 
     /// The newest complete snapshot of `directory`. Its content is not verified.
     public Optional<SnapshotFile> newestSnapshot(Path directory) throws IOException {
+        return newestSnapshot(directory, new Zxid(Long.MAX_VALUE));
+    }
+
+    /// The same among the snapshots that are not after `latest`.
+    public Optional<SnapshotFile> newestSnapshot(Path directory, Zxid latest) throws IOException {
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
-            if (file.isComplete(disk)) {
+            if (file.zxid().isAtMost(latest) && file.isComplete(disk)) {
                 return Optional.of(file);
             }
         }
@@ -109,7 +158,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
             }
         }
         return new SnapshotSummary(
-                file.path(), file.zxid(), disk.size(file.path()), finished, problem, sink.highestZxid());
+                file.path(), file.zxid(), disk.size(file.path()), finished, problem, sink.highestZxid);
     }
 
     /// The highest epoch that the server has promised.
@@ -133,13 +182,9 @@ public record Inspection(Disk disk, int maxRecordBytes) {
 
     /// The temporary files that crashes have left in `directory`. They are never read.
     public List<String> leftovers(Path directory) throws IOException {
-        TreeSet<String> names = new TreeSet<>();
-        for (String name : disk.list(directory)) {
-            if (name.endsWith(".tmp") || name.startsWith(DataDirectory.UNFINISHED_PREFIX)) {
-                names.add(name);
-            }
-        }
-        return List.copyOf(names);
+        return disk.list(directory).stream()
+                .filter(name -> name.endsWith(".tmp") || name.startsWith(DataDirectory.UNFINISHED_PREFIX))
+                .toList();
     }
 
     /// Whether Quorate or ZooKeeper uses `name` for a file in a data directory.
@@ -204,10 +249,6 @@ public record Inspection(Disk disk, int maxRecordBytes) {
 
         HighestZxidSink(Zxid zxid) {
             highestZxid = zxid;
-        }
-
-        Zxid highestZxid() {
-            return highestZxid;
         }
 
         @Override

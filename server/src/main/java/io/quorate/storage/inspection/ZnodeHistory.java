@@ -1,6 +1,6 @@
 package io.quorate.storage.inspection;
 
-import io.quorate.storage.RealDisk;
+import io.quorate.storage.log.LogFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -23,8 +23,8 @@ public final class ZnodeHistory {
             }
             last.addFirst(change);
         });
-        DataFileReader files = new DataFileReader(new RealDisk());
-        for (Path log : files.logs(logs)) {
+        Inspection files = Inspection.local();
+        for (LogFile log : LogFile.in(files.disk(), logs)) {
             // The newest file may end in a partial record, as the server is still writing it.
             var unused = files.read(log, reader::add);
         }

@@ -1,15 +1,18 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.membership.OwnSession;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,6 +113,18 @@ public final class RehearseCommand implements Callable<Integer> {
         }
     }
 
+    /// Not with the client library: every server would load its classes from the cache.
+    private static OwnSession connect(Server server) throws IOException {
+        Socket socket = new Socket();
+        socket.connect(LocalServer.at(server.clientPort()));
+        socket.setTcpNoDelay(true);
+        return OwnSession.open(socket, TIMEOUT_SECONDS * 1000, null);
+    }
+
+    private static Request create(String path, byte[] data) {
+        return new Request.Create(OpCode.CREATE, path, data, Acl.OPEN, 0, 0);
+    }
+
     /// Sends frequent requests, with as many in flight as a busy client has.
     private static void use(Server server) throws IOException {
         String path = "/at-" + server.clientPort();
@@ -121,28 +136,28 @@ public final class RehearseCommand implements Callable<Integer> {
             round.add(new Request.Watchable(OpCode.EXISTS, path + "/" + i, false));
             round.add(new Request.Watchable(OpCode.GET_CHILDREN2, "/", false));
         }
-        try (var session = new WarmUpSession(server.clientPort())) {
-            session.ask(List.of(WarmUpSession.create(path, data)));
+        try (var session = connect(server)) {
+            session.callAll(List.of(create(path, data)));
             for (int i = 0; i < ROUNDS; i++) {
-                session.ask(round);
-                session.ask(List.of(WarmUpSession.create(path + "/" + i, data)));
-                session.ask(List.of(new Request.Delete(path + "/" + i, -1)));
+                session.callAll(round);
+                session.callAll(List.of(create(path + "/" + i, data)));
+                session.callAll(List.of(new Request.Delete(path + "/" + i, -1)));
             }
-            session.ask(List.of(new Request.Bare(OpCode.CLOSE_SESSION)));
+            session.callAll(List.of(new Request.Bare(OpCode.CLOSE_SESSION)));
         }
     }
 
     /// Writes enough txns for a snapshot and a log that the restarted server reads.
     private static void fill(Server server) throws IOException {
         byte[] data = new byte[100];
-        try (var session = new WarmUpSession(server.clientPort())) {
-            session.ask(List.of(WarmUpSession.create("/many", data)));
+        try (var session = connect(server)) {
+            session.callAll(List.of(create("/many", data)));
             for (int i = 0; i < MANY; i += AT_ONCE) {
-                session.ask(IntStream.range(i, i + AT_ONCE)
-                        .mapToObj(n -> WarmUpSession.create("/many/znode-" + n, data))
+                session.callAll(IntStream.range(i, i + AT_ONCE)
+                        .mapToObj(n -> create("/many/znode-" + n, data))
                         .toList());
             }
-            session.ask(List.of(new Request.Bare(OpCode.CLOSE_SESSION)));
+            session.callAll(List.of(new Request.Bare(OpCode.CLOSE_SESSION)));
         }
     }
 
@@ -152,10 +167,10 @@ public final class RehearseCommand implements Callable<Integer> {
                 .toList();
         List<Request> writes = Collections.nCopies(AT_ONCE, new Request.SetData("/many", new byte[100], -1));
         Thread stop = new Thread(leaderLast.getLast()::close, "stop-leader");
-        try (var session = new WarmUpSession(leaderLast.getFirst().clientPort())) {
+        try (var session = connect(leaderLast.getFirst())) {
             stop.start();
             while (stop.isAlive()) {
-                session.ask(writes);
+                session.callAll(writes);
             }
         } catch (IOException ignored) {
             // A very slow machine may not find the next leader in time. The cache is still useful.

@@ -16,10 +16,12 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
-/// A session of a server with itself, over a socket.
-final class OwnSession implements LocalServer.Session {
+/// A blocking session with a server in this process, over a socket. It sends no pings and never reconnects.
+public final class OwnSession implements LocalServer.Session {
     private static final int PASSWORD_BYTES = 16;
 
     private final Socket socket;
@@ -29,10 +31,21 @@ final class OwnSession implements LocalServer.Session {
         this.socket = socket;
     }
 
+    /// As the super user.
     static OwnSession open(LiveServerStats server) throws IOException {
-        OwnSession session = new OwnSession(server.connect(TIMEOUT_MILLIS));
+        var login = new Request.Auth(0, ProcessScheme.NAME, ProcessScheme.credentials());
+        return open(server.connect(TIMEOUT_MILLIS), TIMEOUT_MILLIS, login);
+    }
+
+    /// @param timeoutMillis of the session, and of each reply
+    /// @param login null for none
+    public static OwnSession open(Socket socket, int timeoutMillis, Request.@Nullable Auth login) throws IOException {
+        OwnSession session = new OwnSession(socket);
         try {
-            session.logIn();
+            session.connect(timeoutMillis);
+            if (login != null) {
+                session.exchange(ClientCodec.AUTH_XID, login);
+            }
             return session;
         } catch (IOException e) {
             session.close();
@@ -40,15 +53,14 @@ final class OwnSession implements LocalServer.Session {
         }
     }
 
-    private void logIn() throws IOException {
-        socket.setSoTimeout(TIMEOUT_MILLIS);
+    private void connect(int timeoutMillis) throws IOException {
+        socket.setSoTimeout(timeoutMillis);
         var connect =
-                new ConnectRequest(0, Zxid.ZERO, TIMEOUT_MILLIS, SessionId.NONE, new byte[PASSWORD_BYTES], true, false);
-        write(out -> ClientCodec.writeConnectRequest(connect, out));
+                new ConnectRequest(0, Zxid.ZERO, timeoutMillis, SessionId.NONE, new byte[PASSWORD_BYTES], true, false);
+        write(List.of(connect), ClientCodec::writeConnectRequest);
         if (ClientCodec.readConnectResponse(read()).timeoutMillis() <= 0) {
             throw new IOException("the server opens no session");
         }
-        exchange(ClientCodec.AUTH_XID, new Request.Auth(0, ProcessScheme.NAME, ProcessScheme.credentials()));
     }
 
     @Override
@@ -57,8 +69,17 @@ final class OwnSession implements LocalServer.Session {
                 request.op(), exchange(++lastXid, request).body());
     }
 
+    /// Sends the requests at once, and returns after the last reply. Ignores results, errors and watch events.
+    public void callAll(List<Request> requests) throws IOException {
+        write(requests, (request, out) -> ClientCodec.writeRequest(++lastXid, request, out));
+        int answered = 0;
+        while (answered < requests.size()) {
+            answered += ClientCodec.readReply(read()).xid() > 0 ? 1 : 0;
+        }
+    }
+
     private ClientCodec.ReplyFrame exchange(int xid, Request request) throws IOException {
-        write(out -> ClientCodec.writeRequest(xid, request, out));
+        write(List.of(request), (only, out) -> ClientCodec.writeRequest(xid, only, out));
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(read());
         if (reply.errorCode() != ErrorCode.OK.code()) {
             throw new LocalServer.RejectedException(reply.errorCode());
@@ -66,11 +87,13 @@ final class OwnSession implements LocalServer.Session {
         return reply;
     }
 
-    private void write(Consumer<JuteWriter> content) throws IOException {
+    private <T> void write(List<T> frames, BiConsumer<T, JuteWriter> encoder) throws IOException {
         JuteWriter out = new JuteWriter();
-        int begin = out.beginBuffer();
-        content.accept(out);
-        out.endBuffer(begin);
+        for (T frame : frames) {
+            int begin = out.beginBuffer();
+            encoder.accept(frame, out);
+            out.endBuffer(begin);
+        }
         socket.getOutputStream().write(out.buffer(), 0, out.size());
     }
 

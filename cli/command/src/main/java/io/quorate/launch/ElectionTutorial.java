@@ -36,54 +36,54 @@ record ElectionTutorial(int total, boolean fresh) {
     }
 
     /// Explains the state after `statuses.size()` servers were started.
-    List<String> explain(List<ServerStatus> statuses) {
+    String explain(List<ServerStatus> statuses) {
         int started = statuses.size();
         OptionalInt leader = IntStream.rangeClosed(1, started)
                 .filter(id -> statuses.get(id - 1).state().ordersWrites())
                 .findFirst();
         if (total == 1) {
-            return List.of("One server is an ensemble of its own: it needs nobody's vote, and serves alone.");
+            return "One server is an ensemble of its own: it needs nobody's vote, and serves alone.";
         }
         if (leader.isPresent()) {
             return statuses.stream().allMatch(status -> status.state().serving())
                     ? withLeader(started, leader.getAsInt())
-                    : List.of("Server " + leader.getAsInt() + " leads, but not every server follows it yet;"
-                            + " server.log of the others says why.");
+                    : "Server " + leader.getAsInt() + " leads, but not every server follows it yet;"
+                            + " server.log of the others says why.";
         }
         if (started < majority()) {
             return withoutMajority(started);
         }
-        return List.of("No server leads yet, although " + started + " of " + total
-                + " would be enough: their server.log says why.");
+        return "No server leads yet, although " + started + " of " + total
+                + " would be enough: their server.log says why.";
     }
 
-    private List<String> withoutMajority(int started) {
+    private String withoutMajority(int started) {
         String enough = started + (started == 1 ? " vote of " : " votes of ") + total + (started == 1 ? " is" : " are")
                 + " not more than half (it takes " + majority() + ")";
         if (started == 1) {
-            return List.of("Server 1 votes for itself and nobody answers. " + enough + ", so it stays LOOKING.");
+            return "Server 1 votes for itself and nobody answers. " + enough + ", so it stays LOOKING.";
         }
         List<Integer> ids = IntStream.rangeClosed(1, started).boxed().toList();
         String choice = fresh
                 ? "Nobody has any history, so the larger id decides, and all vote for server " + started + ". "
                 : "The larger history decides, then the larger id, and all agree on one of them. ";
-        return List.of("Servers " + Sentences.enumerate(ids) + " have exchanged votes. " + choice + enough
-                + ", so they stay LOOKING.");
+        return "Servers " + Sentences.enumerate(ids) + " have exchanged votes. " + choice + enough
+                + ", so they stay LOOKING.";
     }
 
-    private List<String> withLeader(int started, int leader) {
+    private String withLeader(int started, int leader) {
         if (started == majority()) {
             String why = leader == started
                     ? "All vote for server " + leader
                             + (fresh ? ", the largest id among them" : ", by the larger history, then the larger id")
                     : "All vote for server " + leader + ", which has the larger history";
-            return List.of(why + ". " + started + " votes of " + total + " are more than half: server " + leader
-                    + " is LEADING, the others are FOLLOWING, and clients are served.");
+            return why + ". " + started + " votes of " + total + " are more than half: server " + leader
+                    + " is LEADING, the others are FOLLOWING, and clients are served.";
         }
         if (started > leader) {
-            return List.of("Server " + started + " has a larger id than server " + leader
-                    + ", but a majority has already chosen: it hears who leads, and follows.");
+            return "Server " + started + " has a larger id than server " + leader
+                    + ", but a majority has already chosen: it hears who leads, and follows.";
         }
-        return List.of("Server " + started + " hears that server " + leader + " leads, and follows.");
+        return "Server " + started + " hears that server " + leader + " leads, and follows.";
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /// DIR/server-1/data/     myid, and below version-2 what the server stores
 /// DIR/server-1/server.log
 /// ```
-final class EnsembleFiles {
+record EnsembleFiles(Path directory) {
     private static final Pattern MEMBER = Pattern.compile("([^:]+):(\\d+):(\\d+)(.*)");
     private static final Pattern SETTING =
             Pattern.compile("\\s*(clientPort|dataDir|admin\\.serverPort|server\\.(\\d+))\\s*[=:].*");
@@ -34,21 +34,19 @@ final class EnsembleFiles {
 
     private static final String DEFAULT_ADMIN_PORT = "8080";
 
-    private final Path directory;
-
-    EnsembleFiles(Path directory) {
-        this.directory = directory.toAbsolutePath().normalize();
+    EnsembleFiles {
+        directory = directory.toAbsolutePath().normalize();
     }
 
     /// The ensemble to run: the one in the directory, or a new one. `servers` and `port` are the user's options.
     /// Writes nothing.
     LocalEnsemble choose(Optional<Integer> servers, Optional<Integer> port) {
-        Optional<LocalEnsemble> existing = existing();
+        List<LocalServer> existing = existing();
         if (existing.isEmpty()) {
             return LocalEnsemble.plan(
                     directory, servers.orElse(LocalEnsemble.DEFAULT_SERVERS), port.orElse(LocalEnsemble.DEFAULT_PORT));
         }
-        int count = existing.get().servers().size();
+        int count = existing.size();
         if (servers.isPresent() && servers.get() != count) {
             // New servers without data could outvote those that have all committed txns.
             throw new CommandException("--servers is " + servers.get() + ", but " + directory
@@ -56,15 +54,17 @@ final class EnsembleFiles {
                     + ", and servers do not join or leave it by a restart: choose another --data,"
                     + " or delete this directory if its znodes are not needed.");
         }
-        return port.isPresent() ? LocalEnsemble.plan(directory, count, port.get()) : existing.get();
+        return port.isPresent()
+                ? LocalEnsemble.plan(directory, count, port.get())
+                : new LocalEnsemble(directory, existing);
     }
 
-    private Optional<LocalEnsemble> existing() {
+    private List<LocalServer> existing() {
         var servers = new ArrayList<LocalServer>();
         for (int id = 1; Files.exists(serverDirectory(id).resolve("zoo.cfg")); id++) {
             servers.add(read(id));
         }
-        return servers.isEmpty() ? Optional.empty() : Optional.of(new LocalEnsemble(directory, servers));
+        return servers;
     }
 
     private Path serverDirectory(int id) {

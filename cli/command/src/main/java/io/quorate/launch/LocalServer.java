@@ -26,18 +26,7 @@ import java.util.OptionalLong;
 record LocalServer(int id, Path directory, int clientPort, int quorumPort, int electionPort, int adminPort) {
     static final String HOST = "127.0.0.1";
 
-    private static final int ADMIN_PORTS = 5900;
-    private static final int MAX_PORT = 65_535;
-
-    /// With the usual admin port.
-    LocalServer(int id, Path directory, int clientPort, int quorumPort, int electionPort) {
-        this(id, directory, clientPort, quorumPort, electionPort, usualAdminPort(clientPort));
-    }
-
-    /// Client port 2181 gives 8081. If the result would be too large, the same offset is subtracted instead.
-    private static int usualAdminPort(int clientPort) {
-        return clientPort <= MAX_PORT - ADMIN_PORTS ? clientPort + ADMIN_PORTS : clientPort - ADMIN_PORTS;
-    }
+    private static final int ANSWER_MILLIS = 1_000;
 
     LocalServer withAdminPort(int port) {
         return new LocalServer(id, directory, clientPort, quorumPort, electionPort, port);
@@ -77,16 +66,16 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
     }
 
     /// Blocks until the server replies or the request times out.
-    ServerStatus askStatus(int timeoutMillis) {
+    ServerStatus askStatus() {
         ServerStatus status = ServerStatus.of(
-                RunningServer.askBriefly(new ServerAddress(HOST, clientPort), Probe.PLAIN, timeoutMillis));
+                RunningServer.askBriefly(new ServerAddress(HOST, clientPort), Probe.PLAIN, ANSWER_MILLIS));
         return status.state().serving() ? status.withEpoch(currentEpoch()) : status;
     }
 
     /// The reply to `mntr`; none if the request times out.
-    RunningServer askMetrics(int timeoutMillis) {
+    RunningServer askMetrics() {
         return new RunningServer(new ServerAddress(HOST, clientPort), Map.of(), "")
-                .askAlso("mntr", Probe.PLAIN, timeoutMillis);
+                .askAlso("mntr", Probe.PLAIN, ANSWER_MILLIS);
     }
 
     /// Asks this server's admin port, and blocks until `successor` leads.

@@ -7,15 +7,14 @@ import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Checks before the start that all ports of an ensemble are free.
 final class PortCheck {
     private static final int TIMEOUT_MILLIS = 300;
-    private static final int MAX_PORT = 65_535;
 
     /// Ensembles have up to nine servers on consecutive ports.
     private static final int STEP = 10;
@@ -25,16 +24,10 @@ final class PortCheck {
     private PortCheck() {}
 
     static void check(LocalEnsemble ensemble) {
-        var taken = new ArrayList<Integer>();
-        boolean client = false;
-        for (LocalServer server : ensemble.servers()) {
-            for (int port : List.of(server.clientPort(), server.quorumPort(), server.electionPort())) {
-                if (port != 0 && !isFree(port)) {
-                    taken.add(port);
-                    client |= port == server.clientPort();
-                }
-            }
-        }
+        List<Integer> taken = ensemble.servers().stream()
+                .flatMap(server -> Stream.of(server.clientPort(), server.quorumPort(), server.electionPort()))
+                .filter(port -> port != 0 && !isFree(port))
+                .toList();
         if (taken.isEmpty()) {
             return;
         }
@@ -43,6 +36,8 @@ final class PortCheck {
             throw new CommandException("This user may not open port " + first
                     + ", so nothing was started: choose ports from 1024 on with --port.");
         }
+        boolean client =
+                ensemble.servers().stream().map(LocalServer::clientPort).anyMatch(taken::contains);
         String who = client && answersSrvr(first) ? " by a server that answers as ZooKeeper does" : "";
         String ports = taken.size() == 1 ? "Port " + first + " is" : "Ports " + Sentences.enumerate(taken) + " are";
         OptionalInt free = propose(ensemble);
@@ -76,7 +71,7 @@ final class PortCheck {
                 ensemble.servers().stream()
                         .map(server -> server.withAdminPort(IntStream.rangeClosed(0, PROPOSALS)
                                 .map(i -> server.adminPort() + i * STEP)
-                                .filter(port -> port == 0 || (port <= MAX_PORT && isFree(port)))
+                                .filter(port -> port == 0 || (port <= LocalEnsemble.MAX_PORT && isFree(port)))
                                 .findFirst()
                                 .orElse(server.adminPort())))
                         .toList());

@@ -1,6 +1,7 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.launch.ServerStatus.State;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -15,24 +16,19 @@ import org.jspecify.annotations.Nullable;
 
 /// A server in a process of its own, with the Java, class path and JVM options of this process.
 final class ServerProcess {
-    enum Lifecycle {
-        NOT_STARTED,
-        RUNNING,
-        /// Stopped by the user.
-        STOPPED,
-        /// Ended by itself.
-        DIED
-    }
-
     private static final String MAIN = "io.quorate.runtime.ServerMain";
 
     private final LocalServer server;
+    private final HoldReporter holds;
     private LogFollower log;
     private @Nullable Process process;
-    private Lifecycle life = Lifecycle.NOT_STARTED;
+
+    /// The state to show if the server does not reply. It is `STARTING` for as long as the process should run.
+    private State withoutReply = State.NOT_STARTED;
 
     ServerProcess(LocalServer server) {
         this.server = server;
+        holds = new HoldReporter(server.id());
         log = new LogFollower(server.log());
     }
 
@@ -44,12 +40,40 @@ final class ServerProcess {
         return log;
     }
 
-    Lifecycle life() {
-        return life;
+    boolean isStoppedByUser() {
+        return withoutReply == State.STOPPED;
+    }
+
+    /// Whether the process has ended by itself, and {@link #markDied} has not recorded that yet.
+    boolean hasJustDied() {
+        return withoutReply == State.STARTING && !alive();
     }
 
     boolean alive() {
         return process != null && process.isAlive();
+    }
+
+    /// Blocks until the server replies or the request times out.
+    ServerStatus askStatus() {
+        if (hasJustDied()) {
+            return ServerStatus.of(State.DOWN, "");
+        }
+        // A server that hands over before it stops takes a moment to end.
+        if (withoutReply != State.STARTING) {
+            return ServerStatus.of(withoutReply, "");
+        }
+        ServerStatus status = server.askStatus();
+        return switch (status.state()) {
+            case DOWN -> ServerStatus.of(withoutReply, "");
+            case UNKNOWN -> status;
+            // All servers have the version of this program.
+            default -> status.withRemark("");
+        };
+    }
+
+    /// A sentence, if the server has held clients since the last one.
+    Optional<String> askHolds(ServerStatus status) {
+        return holds.next(status, server::askMetrics);
     }
 
     void start() {
@@ -68,7 +92,8 @@ final class ServerProcess {
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(server.log().toFile()))
                     .start();
-            life = Lifecycle.RUNNING;
+            withoutReply = State.STARTING;
+            holds.onStart();
             Files.writeString(server.pid(), process.pid() + "\n");
         } catch (IOException e) {
             throw new CommandException("Cannot start server " + server.id() + ": " + e.getMessage() + ".");
@@ -90,8 +115,8 @@ final class ServerProcess {
 
     /// Sends TERM, or KILL if `force`, and does not wait.
     void stop(boolean force) {
-        if (life == Lifecycle.RUNNING) {
-            life = Lifecycle.STOPPED;
+        if (withoutReply == State.STARTING) {
+            withoutReply = State.STOPPED;
         }
         if (process != null) {
             if (force) {
@@ -114,7 +139,7 @@ final class ServerProcess {
 
     /// Records that the process has ended by itself.
     void markDied() {
-        life = Lifecycle.DIED;
+        withoutReply = State.DOWN;
         removePid();
     }
 

@@ -1,8 +1,9 @@
 package io.quorate.launch;
 
+import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import java.util.Locale;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// What one server replies to `srvr`.
@@ -12,7 +13,7 @@ import java.util.OptionalLong;
 /// @param zxid the last zxid, absent unless the server serves
 /// @param connections of clients, without the one that sent `srvr`
 /// @param remark why nothing is known, or the version of the server; may be empty
-record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, OptionalInt connections, String remark) {
+record ServerStatus(State state, OptionalLong epoch, Optional<Zxid> zxid, OptionalLong connections, String remark) {
     enum State {
         LEADING,
         FOLLOWING,
@@ -45,7 +46,7 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
     }
 
     static ServerStatus of(State state, String remark) {
-        return new ServerStatus(state, OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty(), remark);
+        return new ServerStatus(state, OptionalLong.empty(), Optional.empty(), OptionalLong.empty(), remark);
     }
 
     ServerStatus withEpoch(OptionalLong epoch) {
@@ -77,8 +78,8 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
         return new ServerStatus(
                 state(server.mode().orElse("")),
                 OptionalLong.empty(),
-                server.zxid().map(zxid -> OptionalLong.of(zxid.value())).orElse(OptionalLong.empty()),
-                open.isPresent() ? OptionalInt.of((int) Math.max(0, open.getAsLong() - 1)) : OptionalInt.empty(),
+                server.zxid(),
+                open.isPresent() ? OptionalLong.of(Math.max(0, open.getAsLong() - 1)) : open,
                 server.version().orElse(""));
     }
 

@@ -1,7 +1,9 @@
 package io.quorate.launch;
 
+import io.quorate.model.Zxid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +27,14 @@ record ServerTable(int width, boolean colours) {
                     name,
                     address,
                     status.state().name().replace('_', ' '),
-                    status.epoch().isPresent() ? Long.toString(status.epoch().getAsLong()) : "-",
-                    status.zxid().isPresent()
-                            ? "0x" + Long.toHexString(status.zxid().getAsLong())
-                            : "-",
-                    status.connections().isPresent()
-                            ? Integer.toString(status.connections().getAsInt())
-                            : "-",
+                    cell(status.epoch()),
+                    status.zxid().map(Zxid::toString).orElse("-"),
+                    cell(status.connections()),
                     status.remark());
+        }
+
+        private static String cell(OptionalLong number) {
+            return number.isPresent() ? Long.toString(number.getAsLong()) : "-";
         }
     }
 

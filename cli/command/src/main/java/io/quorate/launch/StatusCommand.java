@@ -8,6 +8,7 @@ import io.quorate.command.Subcommand;
 import io.quorate.ensemble.ServerName;
 import io.quorate.ensemble.ServerSessions;
 import io.quorate.ensemble.StopCheck;
+import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict;
@@ -100,7 +101,7 @@ public final class StatusCommand extends Subcommand {
 
     private void print(List<RunningServer> replies) {
         if (json) {
-            long highest = RunningServer.highestZxid(replies).value();
+            Zxid highest = RunningServer.highestZxid(replies);
             replies.forEach(server -> say(StatusJson.line(server, highest)));
         } else {
             List<ServerTable.Row> rows = replies.stream()
@@ -113,12 +114,13 @@ public final class StatusCommand extends Subcommand {
     /// Whether all servers serve, and soon reach the highest zxid of the first sample.
     private boolean areSynchronized(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
             throws InterruptedException {
-        long wanted = RunningServer.highestZxid(first).value();
+        Zxid wanted = RunningServer.highestZxid(first);
         List<RunningServer> replies = first;
         for (int round = 1; ; round++) {
             String missing =
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
-            String behind = names(replies, status -> status.zxid().orElse(0) < wanted);
+            String behind =
+                    names(replies, status -> wanted.isAfter(status.zxid().orElse(Zxid.ZERO)));
             if (!missing.isEmpty()) {
                 warn("Not serving: " + missing);
                 return false;

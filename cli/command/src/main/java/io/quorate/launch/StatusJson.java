@@ -2,6 +2,7 @@ package io.quorate.launch;
 
 import io.quorate.ensemble.StopCheck;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict.Answer;
 import io.quorate.shell.format.JsonLine;
@@ -13,19 +14,18 @@ final class StatusJson {
     private StatusJson() {}
 
     /// @param highest the highest zxid of all servers
-    static String line(RunningServer server, long highest) {
+    static String line(RunningServer server, Zxid highest) {
         ServerStatus status = ServerStatus.of(server);
         return JsonLine.line(json -> {
             json.text("server", server.name());
             json.text("state", status.state().name());
             json.bool("serving", status.state().serving());
             if (status.zxid().isPresent()) {
-                long zxid = status.zxid().getAsLong();
-                json.text("zxid", "0x" + Long.toHexString(zxid));
-                json.bool("latest", zxid == highest);
+                json.text("zxid", status.zxid().get().toString());
+                json.bool("latest", status.zxid().get().equals(highest));
             }
             if (status.connections().isPresent()) {
-                json.number("connections", status.connections().getAsInt());
+                json.number("connections", status.connections().getAsLong());
             }
             OptionalLong outstanding = server.outstanding();
             if (outstanding.isPresent()) {

@@ -3,7 +3,7 @@ package io.quorate.launch;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
 import io.quorate.installation.ConfiguredServer;
-import io.quorate.launch.ServerProcess.Lifecycle;
+import io.quorate.launch.ServerStatus.State;
 import io.quorate.probe.Concurrently;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 /// A running ensemble: polls the servers and prints changes, until all have ended or the user quits.
 final class UpRun {
     private static final long ROUND_MILLIS = 400;
-    private static final int ANSWER_MILLIS = 1_000;
     private static final long STOP_MILLIS = 10_000;
 
     /// Ctrl-C reaches all processes at once. Wait this long before reporting that a server has died.
@@ -32,7 +31,6 @@ final class UpRun {
     private final ElectionTutorial tutorial;
     private final List<ServerProcess> processes;
     private final LeaderReporter leaderNews = new LeaderReporter();
-    private final List<HoldReporter> holdNews;
     private final SampleClients sampleClients = new SampleClients();
     private final Queue<String> input = new ConcurrentLinkedQueue<>();
 
@@ -53,9 +51,6 @@ final class UpRun {
                 .noneMatch(server -> Files.exists(server.data().resolve(ConfiguredServer.VERSION_DIRECTORY)));
         tutorial = new ElectionTutorial(ensemble.servers().size(), fresh);
         processes = ensemble.servers().stream().map(ServerProcess::new).toList();
-        holdNews = ensemble.servers().stream()
-                .map(server -> new HoldReporter(server.id()))
-                .toList();
     }
 
     /// Returns 1 when all servers have ended, 0 when the user quits. The shutdown hook stops the remaining
@@ -95,7 +90,6 @@ final class UpRun {
         synchronized (startLock) {
             if (!stopping) {
                 process.start();
-                holdNews.get(process.server().id() - 1).onStart();
                 lastStartNanos = System.nanoTime();
             }
         }
@@ -114,15 +108,14 @@ final class UpRun {
 
     private boolean noneLeft() {
         // The user can restart servers that were stopped by a command.
-        return processes.stream().noneMatch(ServerProcess::alive)
-                && processes.stream().noneMatch(process -> process.life() == Lifecycle.STOPPED);
+        return processes.stream().noneMatch(process -> process.alive() || process.isStoppedByUser());
     }
 
     private void execute(Keyboard.Request request) throws InterruptedException {
         switch (request) {
             case Keyboard.Request.Start(int id) -> {
                 ServerProcess process = processes.get(id - 1);
-                if (process.life() == Lifecycle.STOPPED && !process.awaitEnd(STOP_MILLIS)) {
+                if (process.isStoppedByUser() && !process.awaitEnd(STOP_MILLIS)) {
                     screen.print("server " + id + ": has not ended yet; type 'kill " + id + "' first");
                 } else if (!process.alive()) {
                     screen.print("server " + id + ": starting");
@@ -131,7 +124,7 @@ final class UpRun {
             }
             case Keyboard.Request.Stop(int id, boolean force) -> {
                 List<ServerStatus> statuses = statuses();
-                if (statuses.get(id - 1).state() == ServerStatus.State.LEADING) {
+                if (statuses.get(id - 1).state() == State.LEADING) {
                     connectSampleClients(statuses, id);
                 }
                 screen.print("server " + id + ": " + (force ? "killing" : "stopping"));
@@ -148,8 +141,8 @@ final class UpRun {
 
     private void handOverTo(int id) throws InterruptedException {
         List<ServerStatus> statuses = statuses();
-        ServerStatus.State state = statuses.get(id - 1).state();
-        if (state != ServerStatus.State.FOLLOWING) {
+        State state = statuses.get(id - 1).state();
+        if (state != State.FOLLOWING) {
             screen.print(
                     state.ordersWrites()
                             ? "Server " + id + " leads already."
@@ -200,7 +193,7 @@ final class UpRun {
         if (explaining) {
             explainElection(statuses);
         } else {
-            news.ifPresent(sentence -> screen.print("=> " + sentence));
+            news.ifPresent(this::explain);
             printHolds(statuses);
             if (!connectable
                     && statuses.stream().anyMatch(status -> status.state().ordersWrites())) {
@@ -217,10 +210,7 @@ final class UpRun {
 
     private void printHolds(List<ServerStatus> statuses) {
         for (int i = 0; i < statuses.size(); i++) {
-            LocalServer server = processes.get(i).server();
-            holdNews.get(i)
-                    .next(statuses.get(i), () -> server.askMetrics(ANSWER_MILLIS))
-                    .ifPresent(sentence -> screen.print("=> " + sentence));
+            processes.get(i).askHolds(statuses.get(i)).ifPresent(this::explain);
         }
     }
 
@@ -232,7 +222,7 @@ final class UpRun {
                 screen.print("server " + id + ": " + sentence);
             });
         }
-        if (process.life() != Lifecycle.RUNNING || process.alive()) {
+        if (!process.hasJustDied()) {
             return;
         }
         TimeUnit.MILLISECONDS.sleep(EXIT_GRACE_MILLIS);
@@ -245,27 +235,7 @@ final class UpRun {
     }
 
     private List<ServerStatus> statuses() throws InterruptedException {
-        return Concurrently.ask(processes, UpRun::status);
-    }
-
-    private static ServerStatus status(ServerProcess process) {
-        // A server that hands over before it stops takes a moment to end.
-        if (!process.alive() || process.life() == Lifecycle.STOPPED) {
-            return ServerStatus.of(
-                    switch (process.life()) {
-                        case NOT_STARTED -> ServerStatus.State.NOT_STARTED;
-                        case STOPPED -> ServerStatus.State.STOPPED;
-                        case RUNNING, DIED -> ServerStatus.State.DOWN;
-                    },
-                    "");
-        }
-        ServerStatus status = process.server().askStatus(ANSWER_MILLIS);
-        return switch (status.state()) {
-            case DOWN -> ServerStatus.of(ServerStatus.State.STARTING, "");
-            case UNKNOWN -> status;
-            // All servers have the version of this program.
-            default -> status.withRemark("");
-        };
+        return Concurrently.ask(processes, ServerProcess::askStatus);
     }
 
     private void explainElection(List<ServerStatus> statuses) {
@@ -273,12 +243,16 @@ final class UpRun {
         if (!tutorial.settled(started, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastStartNanos))) {
             return;
         }
-        tutorial.explain(started).forEach(sentence -> screen.print("=> " + sentence));
+        explain(tutorial.explain(started));
         if (startedOneByOne < processes.size()) {
             startNext();
         } else {
             startedOneByOne++;
         }
+    }
+
+    private void explain(String sentence) {
+        screen.print("=> " + sentence);
     }
 
     private void printHowToConnect() {

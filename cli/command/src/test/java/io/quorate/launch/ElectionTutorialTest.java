@@ -21,30 +21,29 @@ final class ElectionTutorialTest {
     @Test
     void oneOfFiveVotesForItselfInVain() {
         assertThat(ofFive.explain(statuses(LOOKING)))
-                .containsExactly("Server 1 votes for itself and nobody answers."
+                .isEqualTo("Server 1 votes for itself and nobody answers."
                         + " 1 vote of 5 is not more than half (it takes 3), so it stays LOOKING.");
     }
 
     @Test
     void twoOfFiveAgreeAndAreStillTooFew() {
         assertThat(ofFive.explain(statuses(LOOKING, LOOKING)))
-                .containsExactly(
-                        "Servers 1 and 2 have exchanged votes. Nobody has any history, so the larger id decides,"
-                                + " and all vote for server 2."
-                                + " 2 votes of 5 are not more than half (it takes 3), so they stay LOOKING.");
+                .isEqualTo("Servers 1 and 2 have exchanged votes. Nobody has any history, so the larger id decides,"
+                        + " and all vote for server 2."
+                        + " 2 votes of 5 are not more than half (it takes 3), so they stay LOOKING.");
     }
 
     @Test
     void theThirdOfFiveLeads() {
         assertThat(ofFive.explain(statuses(FOLLOWING, FOLLOWING, LEADING)))
-                .containsExactly("All vote for server 3, the largest id among them. 3 votes of 5 are more than half:"
+                .isEqualTo("All vote for server 3, the largest id among them. 3 votes of 5 are more than half:"
                         + " server 3 is LEADING, the others are FOLLOWING, and clients are served.");
     }
 
     @Test
     void whoComesLaterFollowsAlthoughItsIdIsLarger() {
         assertThat(ofFive.explain(statuses(FOLLOWING, FOLLOWING, LEADING, FOLLOWING)))
-                .containsExactly("Server 4 has a larger id than server 3, but a majority has already chosen:"
+                .isEqualTo("Server 4 has a larger id than server 3, but a majority has already chosen:"
                         + " it hears who leads, and follows.");
     }
 
@@ -53,23 +52,22 @@ final class ElectionTutorialTest {
         var later = new ElectionTutorial(3, false);
 
         assertThat(later.explain(statuses(LEADING, FOLLOWING)))
-                .containsExactly("All vote for server 1, which has the larger history. 2 votes of 3 are more than half:"
+                .isEqualTo("All vote for server 1, which has the larger history. 2 votes of 3 are more than half:"
                         + " server 1 is LEADING, the others are FOLLOWING, and clients are served.");
     }
 
     @Test
     void nothingIsClaimedThatIsNotSeen() {
         assertThat(ofFive.explain(statuses(LOOKING, LOOKING, LOOKING)))
-                .containsExactly("No server leads yet, although 3 of 5 would be enough: their server.log says why.");
+                .isEqualTo("No server leads yet, although 3 of 5 would be enough: their server.log says why.");
         assertThat(ofFive.explain(statuses(FOLLOWING, STARTING, LEADING)))
-                .containsExactly(
-                        "Server 3 leads, but not every server follows it yet; server.log of the others says why.");
+                .isEqualTo("Server 3 leads, but not every server follows it yet; server.log of the others says why.");
     }
 
     @Test
     void aloneMeansStandalone() {
         assertThat(new ElectionTutorial(1, true).explain(statuses(STANDALONE)))
-                .containsExactly("One server is an ensemble of its own: it needs nobody's vote, and serves alone.");
+                .isEqualTo("One server is an ensemble of its own: it needs nobody's vote, and serves alone.");
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class PortCheckTest {
     private static LocalEnsemble on(int clientPort, int quorumPort) {
         return new LocalEnsemble(
-                Path.of("data"), List.of(new LocalServer(1, Path.of("data/server-1"), clientPort, quorumPort, 0)));
+                Path.of("data"), List.of(new LocalServer(1, Path.of("data/server-1"), clientPort, quorumPort, 0, 0)));
     }
 
     @Test
@@ -52,8 +52,8 @@ final class PortCheckTest {
             LocalEnsemble ensemble = new LocalEnsemble(
                     Path.of("data"),
                     List.of(
-                            new LocalServer(1, Path.of("data/server-1"), taken.getLocalPort(), 0, 0),
-                            new LocalServer(2, Path.of("data/server-2"), 0, 0, 0)));
+                            new LocalServer(1, Path.of("data/server-1"), taken.getLocalPort(), 0, 0, 0),
+                            new LocalServer(2, Path.of("data/server-2"), 0, 0, 0, 0)));
 
             int port = PortCheck.propose(ensemble).orElseThrow();
 

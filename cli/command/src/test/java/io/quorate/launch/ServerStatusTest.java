@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.launch.ServerStatus.State;
+import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +35,8 @@ final class ServerStatusTest {
                 .isEqualTo(new ServerStatus(
                         State.LEADING,
                         OptionalLong.empty(),
-                        OptionalLong.of(0x700000002L),
-                        OptionalInt.of(2),
+                        Optional.of(new Zxid(0x700000002L)),
+                        OptionalLong.of(2),
                         "3.9.5"));
     }
 

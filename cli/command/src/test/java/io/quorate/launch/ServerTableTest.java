@@ -2,8 +2,9 @@ package io.quorate.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.Zxid;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +16,8 @@ final class ServerTableTest {
                     new ServerStatus(
                             ServerStatus.State.LEADING,
                             OptionalLong.of(1),
-                            OptionalLong.of(0x100000000L),
-                            OptionalInt.of(12),
+                            Optional.of(new Zxid(0x100000000L)),
+                            OptionalLong.of(12),
                             "")),
             new ServerTable.Row("2", "127.0.0.1:2182", ServerStatus.of(ServerStatus.State.LOOKING, "")));
 

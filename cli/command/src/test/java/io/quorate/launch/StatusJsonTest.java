@@ -3,6 +3,7 @@ package io.quorate.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ final class StatusJsonTest {
                 "Zookeeper version: 3.9.6, built on x\nConnections: 3\nOutstanding: 2\nZxid: 0x1f\nMode: follower\n";
         RunningServer server = new RunningServer(ADDRESS, Map.of("srvr", reply), "");
 
-        assertThat(StatusJson.line(server, 0x20))
+        assertThat(StatusJson.line(server, new Zxid(0x20)))
                 .isEqualTo(
                         "{\"server\":\"a:1\",\"state\":\"FOLLOWING\",\"serving\":true,\"zxid\":\"0x1f\",\"latest\":false,"
                                 + "\"connections\":2,\"outstanding\":2,\"version\":\"3.9.6\"}");
@@ -24,7 +25,7 @@ final class StatusJsonTest {
 
     @Test
     void aServerThatDoesNotReply() {
-        assertThat(StatusJson.line(new RunningServer(ADDRESS, Map.of(), "Connection refused"), 0))
+        assertThat(StatusJson.line(new RunningServer(ADDRESS, Map.of(), "Connection refused"), Zxid.ZERO))
                 .isEqualTo(
                         "{\"server\":\"a:1\",\"state\":\"DOWN\",\"serving\":false,\"reason\":\"connection refused\"}");
     }

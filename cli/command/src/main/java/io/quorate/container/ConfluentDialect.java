@@ -70,8 +70,8 @@ record ConfluentDialect(Container container) implements Dialect {
             "KAFKA_JMX_OPTS");
 
     /// Clients and the quorum have the same settings, behind different prefixes.
-    private static Table.Row tls(String variable, String key) {
-        return Table.group(
+    private static Table tls(String variable, String key) {
+        return Table.of(
                 copy(variable + "CLIENT_AUTH", key + "clientAuth"),
                 copy(variable + "KEYSTORE_LOCATION", key + "keyStore.location"),
                 copy(variable + "KEYSTORE_PASSWORD", key + "keyStore.password"),

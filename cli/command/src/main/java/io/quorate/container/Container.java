@@ -1,5 +1,6 @@
 package io.quorate.container;
 
+import io.quorate.installation.ConfiguredServer;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -15,8 +16,6 @@ import java.util.regex.Pattern;
 
 /// The variables, files and mounts of a container. A path in a `String` is as the container sees it.
 final class Container {
-    private static final String VERSION_DIRECTORY = "version-2";
-
     /// Runtimes give a volume that only the image asks for a random name.
     private static final Pattern ANONYMOUS = Pattern.compile(".*/[0-9a-f]{64}(/.*)?");
 
@@ -69,7 +68,7 @@ final class Container {
 
     /// Where a server keeps its files in `dataDir` or `dataLogDir`.
     static String versioned(String directory) {
-        return Path.of(directory, VERSION_DIRECTORY).toString();
+        return Path.of(directory, ConfiguredServer.VERSION_DIRECTORY).toString();
     }
 
     boolean hasSnapshots(String directory) {

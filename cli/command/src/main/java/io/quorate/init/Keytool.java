@@ -69,8 +69,7 @@ final class Keytool {
         if (signer != null) {
             arguments.addAll(List.of("-signer", SIGNER));
         }
-        arguments.addAll(content(extensions, days));
-        run(arguments);
+        sign(arguments, extensions, days);
         KeyStore store = KeyStore.getInstance(STORE_TYPE);
         try (InputStream in = Files.newInputStream(directory.resolve(STORE))) {
             store.load(in, password.toCharArray());
@@ -84,26 +83,22 @@ final class Keytool {
             throws IOException, GeneralSecurityException, InterruptedException {
         writeStore(Map.of(SUBJECT, old, SIGNER, signer));
         run(List.of("-certreq", "-alias", SUBJECT, "-file", "request"));
-        List<String> arguments =
-                new ArrayList<>(List.of("-gencert", "-alias", SIGNER, "-infile", "request", "-outfile", "reply"));
-        arguments.addAll(content(extensions, days));
-        run(arguments);
+        sign(List.of("-gencert", "-alias", SIGNER, "-infile", "request", "-outfile", "reply"), extensions, days);
         try (InputStream in = Files.newInputStream(directory.resolve("reply"))) {
             return new Credential(old.key(), (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
     }
 
-    private List<String> content(List<String> extensions, int days) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "-sigalg",
-                "SHA256withECDSA",
-                "-startdate",
-                START.format(now.minus(Duration.ofDays(BACKDATED_DAYS))),
-                "-validity",
-                Integer.toString(BACKDATED_DAYS + days)));
+    /// Runs a command that makes a certificate.
+    private void sign(List<String> command, List<String> extensions, int days)
+            throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(command);
+        arguments.addAll(List.of("-sigalg", "SHA256withECDSA"));
+        arguments.addAll(List.of("-startdate", START.format(now.minus(Duration.ofDays(BACKDATED_DAYS)))));
+        arguments.addAll(List.of("-validity", Integer.toString(BACKDATED_DAYS + days)));
         extensions.forEach(extension -> arguments.addAll(List.of("-ext", extension)));
-        return arguments;
+        run(arguments);
     }
 
     private void writeStore(Map<String, Credential> entries) throws IOException, GeneralSecurityException {

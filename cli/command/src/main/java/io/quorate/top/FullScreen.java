@@ -2,6 +2,7 @@ package io.quorate.top;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jline.keymap.BindingReader;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.EndOfFileException;
@@ -32,23 +33,8 @@ final class FullScreen implements AutoCloseable {
     /// The size of the last frame; null if the terminal has to be cleared first.
     private @Nullable Size drawn;
 
-    /// Receives keys and signals, in other threads.
-    interface Listener {
-        /// @param character what the key types; empty unless it is `TEXT`
-        void pressed(Key key, String character);
-
-        /// Ctrl-C, or the terminal has gone.
-        void ended();
-
-        /// Ctrl-Z.
-        void suspended();
-
-        /// The process goes on after it was stopped.
-        void continued();
-    }
-
     /// @throws IOException if there is no terminal that can be drawn on
-    FullScreen(Listener listener) throws IOException {
+    FullScreen() throws IOException {
         // JLine runs these in the order of their registration, and closes the terminal in its own.
         ShutdownHooks.add(this::close);
         terminal = TerminalBuilder.builder().system(true).dumb(false).build();
@@ -58,34 +44,31 @@ final class FullScreen implements AutoCloseable {
         }
         original = terminal.getAttributes();
         display = new Display(terminal, true);
-        handle(Signal.INT, listener::ended);
-        handle(Signal.QUIT, listener::ended);
-        handle(Signal.TSTP, listener::suspended);
-        handle(Signal.CONT, listener::continued);
-        enter();
-        Thread.ofPlatform().daemon().name("keyboard").start(() -> listen(listener));
     }
 
-    private void handle(Signal signal, Runnable action) {
+    /// @param action runs in another thread
+    void handle(Signal signal, Runnable action) {
         terminal.handle(signal, ignored -> action.run());
     }
 
-    private void listen(Listener listener) {
+    /// Blocks until the terminal has gone.
+    ///
+    /// @param pressed receives each key and what it types, which is empty unless it is `TEXT`
+    void readKeys(BiConsumer<Key, String> pressed) {
         BindingReader reader = new BindingReader(terminal.reader());
         KeyMap<Key> keys = keys();
         try {
             for (Key key = reader.readBinding(keys); key != null; key = reader.readBinding(keys)) {
                 String character = reader.getLastBinding();
                 if (key != Key.TEXT) {
-                    listener.pressed(key, "");
+                    pressed.accept(key, "");
                 } else if (character.codePoints().noneMatch(Character::isISOControl)) {
-                    listener.pressed(key, character);
+                    pressed.accept(key, character);
                 }
             }
         } catch (EndOfFileException ignored) {
             // The terminal was closed.
         }
-        listener.ended();
     }
 
     private KeyMap<Key> keys() {
@@ -151,8 +134,17 @@ final class FullScreen implements AutoCloseable {
         drawn = null;
     }
 
+    /// Stops the process, as Ctrl-Z does. Returns when it continues.
+    void suspend() throws IOException, InterruptedException {
+        leave();
+        // Java cannot stop its own process.
+        String pid = Long.toString(ProcessHandle.current().pid());
+        int unused = new ProcessBuilder("kill", "-STOP", pid).start().waitFor();
+        enter();
+    }
+
     /// Leaves the terminal as it was found.
-    synchronized void leave() {
+    private synchronized void leave() {
         if (active) {
             active = false;
             terminal.puts(Capability.cursor_normal);

@@ -6,58 +6,66 @@ import io.quorate.probe.Probe;
 import java.io.IOException;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jline.terminal.Size;
+import org.jline.terminal.Terminal.Signal;
 
 /// `quorate top` at a terminal. Keys and replies arrive in other threads; the one that runs this applies them and
 /// draws.
-final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
+final class LiveTop {
     /// Redraw even without events, to update the clock and the time since a server's last reply.
     private static final long REDRAW_MILLIS = 500;
 
     private static final int MAX_EVENTS = 1_000;
 
-    private final List<ServerAddress> addresses;
-    private final int delaySeconds;
-    private final Probe probe;
-    private final Ensemble ensemble;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>(MAX_EVENTS);
     private volatile boolean ended;
 
     private interface Event {
-        void apply(TopScreen screen, FullScreen terminal) throws IOException, InterruptedException;
-    }
-
-    LiveTop(List<ServerAddress> addresses, Probe probe, int delaySeconds) {
-        this.probe = probe;
-        this.addresses = addresses;
-        this.delaySeconds = delaySeconds;
-        ensemble = new Ensemble(addresses);
+        void apply() throws IOException, InterruptedException;
     }
 
     /// Blocks until the user quits.
     ///
     /// @throws IOException if there is no terminal that can be drawn on
-    void run() throws IOException, InterruptedException {
-        try (FullScreen terminal = new FullScreen(this)) {
-            TopScreen screen =
-                    new TopScreen(ensemble, delaySeconds, TerminalWriter.wantsColours(), terminal.canShow('↓'));
-            try (ServerPoll poll = new ServerPoll(addresses, probe, screen.plan(), this)) {
-                while (!ended && !screen.hasEnded()) {
-                    ensemble.observe(System.nanoTime(), now());
-                    draw(screen, terminal);
-                    Event event = events.poll(REDRAW_MILLIS, TimeUnit.MILLISECONDS);
-                    for (; event != null; event = events.poll()) {
-                        event.apply(screen, terminal);
-                    }
-                    poll.follow(screen.plan());
-                }
+    void run(List<ServerAddress> addresses, Probe probe, int delaySeconds) throws IOException, InterruptedException {
+        Ensemble ensemble = new Ensemble(addresses);
+        ServerPoll.Listener listener = update -> events.put(() -> update.accept(ensemble));
+        List<ServerPoll> polls = new ArrayList<>();
+        try (FullScreen terminal = new FullScreen()) {
+            var screen = new TopScreen(ensemble, delaySeconds, TerminalWriter.wantsColours(), terminal.canShow('↓'));
+            takeOver(terminal, screen);
+            for (ObservedServer server : ensemble.servers()) {
+                polls.add(new ServerPoll(server.address(), probe, screen.plan(), listener));
             }
+            while (!ended && !screen.hasEnded()) {
+                ensemble.observe(System.nanoTime(), now());
+                draw(screen, terminal);
+                Event event = events.poll(REDRAW_MILLIS, TimeUnit.MILLISECONDS);
+                for (; event != null; event = events.poll()) {
+                    event.apply();
+                }
+                polls.forEach(poll -> poll.follow(screen.plan()));
+            }
+        } finally {
+            polls.forEach(ServerPoll::close);
         }
+    }
+
+    private void takeOver(FullScreen terminal, TopScreen screen) {
+        terminal.handle(Signal.INT, this::end);
+        terminal.handle(Signal.QUIT, this::end);
+        terminal.handle(Signal.TSTP, () -> add(terminal::suspend));
+        terminal.handle(Signal.CONT, () -> add(terminal::enter));
+        terminal.enter();
+        Thread.ofPlatform().daemon().name("keyboard").start(() -> {
+            terminal.readKeys((key, character) -> add(() -> screen.press(key, character, System.nanoTime())));
+            end();
+        });
     }
 
     private static void draw(TopScreen screen, FullScreen terminal) {
@@ -70,40 +78,9 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
         return LocalTime.now(ZoneId.systemDefault());
     }
 
-    @Override
-    public void update(Consumer<Ensemble> update) throws InterruptedException {
-        events.put((screen, terminal) -> update.accept(ensemble));
-    }
-
-    @Override
-    public void pressed(Key key, String character) {
-        add((screen, terminal) -> screen.press(key, character, System.nanoTime()));
-    }
-
-    @Override
-    public void ended() {
+    private void end() {
         ended = true;
-        add((screen, terminal) -> {});
-    }
-
-    @Override
-    public void suspended() {
-        add((screen, terminal) -> {
-            terminal.leave();
-            // Java cannot stop its own process.
-            Process stop = new ProcessBuilder(
-                            "kill",
-                            "-STOP",
-                            Long.toString(ProcessHandle.current().pid()))
-                    .start();
-            int unused = stop.waitFor();
-            terminal.enter();
-        });
-    }
-
-    @Override
-    public void continued() {
-        add((screen, terminal) -> terminal.enter());
+        add(() -> {});
     }
 
     /// If the queue is full, the key is dropped, as on any busy terminal.

@@ -11,10 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// @param paused if true, only words that have never been sent are sent
 record PollPlan(
         int delaySeconds, Set<String> words, @Nullable ServerAddress only, boolean paused) {
-    PollPlan {
-        words = Set.copyOf(words);
-    }
-
     boolean asks(ServerAddress address) {
         return only == null || only.equals(address);
     }

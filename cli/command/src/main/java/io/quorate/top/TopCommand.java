@@ -5,6 +5,7 @@ import io.quorate.command.ClientOption;
 import io.quorate.command.ConditionQuery;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
+import io.quorate.command.TerminalWriter;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;
@@ -55,9 +56,9 @@ public final class TopCommand extends Subcommand {
         List<ServerAddress> addresses = servers.addresses();
         Probe probe = client.read().probe();
         int delay = Math.max(1, delaySeconds);
-        if (count <= 0 && Boolean.getBoolean("quorate.terminal") && Boolean.getBoolean("quorate.keyboard")) {
+        if (count <= 0 && TerminalWriter.isTerminal() && Boolean.getBoolean("quorate.keyboard")) {
             try {
-                new LiveTop(addresses, probe, delay).run();
+                new LiveTop().run(addresses, probe, delay);
                 return 0;
             } catch (IOException ignored) {
                 // Such as TERM=dumb: plain lines can be read anywhere.

@@ -4,6 +4,7 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ConditionQuery;
+import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;
 import io.quorate.top.ObservedServer.Health;
@@ -121,39 +122,35 @@ final class Ensemble {
         }
     }
 
-    long highestZxid(long nanos) {
-        return servers.stream()
-                .filter(server -> server.current(nanos) != null)
-                .mapToLong(ObservedServer::zxid)
-                .max()
-                .orElse(0);
+    List<ObservedServer> serving(long nanos) {
+        return servers.stream().filter(server -> server.current(nanos) != null).toList();
+    }
+
+    Zxid highestZxid(long nanos) {
+        return RunningServer.highestZxid(
+                replies(nanos).stream().filter(RunningServer::isServing).toList());
     }
 
     boolean isLagging(ObservedServer server, long nanos) {
         Reading now = server.current(nanos);
         return now != null
                 && !ConditionQuery.coversLagOf(now.server(), replies(nanos))
-                && servers.stream()
-                        .anyMatch(other -> other != server && other.current(nanos) != null && server.lagsBehind(other));
-    }
-
-    static boolean isFull(ObservedServer server, long nanos) {
-        return server.waitingRequests(nanos).orElse(0) >= server.waitingLimit();
+                && serving(nanos).stream().anyMatch(other -> other != server && server.lagsBehind(other));
     }
 
     /// Returns the current notices, the most severe first; never empty.
     List<Notice> notices(long nanos) {
         List<Notice> notices = new ArrayList<>();
-        long serving = count(EnumSet.of(Health.SERVING), nanos);
-        long writable = servers.stream()
-                .filter(server -> server.current(nanos) != null && !server.is("read-only", nanos))
-                .count();
-        if (count(EnumSet.of(Health.ASKED), nanos) == servers.size()) {
+        List<ObservedServer> serving = serving(nanos);
+        boolean writable = serving.stream().anyMatch(server -> !server.is("read-only", nanos));
+        List<Health> healths =
+                servers.stream().map(server -> server.health(nanos)).toList();
+        if (healths.stream().allMatch(Health.ASKED::equals)) {
             return List.of(new Notice(Tone.PLAIN, "Waiting for the first replies"));
         }
-        if (count(SILENT, nanos) == servers.size()) {
+        if (SILENT.containsAll(healths)) {
             notices.add(new Notice(Tone.ALERT, "NO SERVER REPLIES"));
-        } else if (writable == 0 && count(EnumSet.of(Health.ASKED, Health.REFUSED), nanos) == 0) {
+        } else if (!writable && !healths.contains(Health.ASKED) && !healths.contains(Health.REFUSED)) {
             notices.add(new Notice(Tone.ALERT, "NO QUORUM: no server accepts writes"));
         }
         for (ObservedServer server : servers) {
@@ -166,7 +163,8 @@ final class Ensemble {
         }
         if (notices.stream().allMatch(notice -> notice.tone() == Tone.PLAIN)) {
             notices.add(new Notice(
-                    Tone.GOOD, "OK: " + serving + " of " + servers.size() + " servers serve" + leaderText(nanos)));
+                    Tone.GOOD,
+                    "OK: " + serving.size() + " of " + servers.size() + " servers serve" + leaderText(nanos)));
         }
         notices.sort(Comparator.comparing(Notice::tone).reversed());
         return notices;
@@ -187,7 +185,8 @@ final class Ensemble {
                 // The state will be known soon.
             }
             case SERVING -> {
-                if (isFull(server, nanos)) {
+                Reading now = server.current(nanos);
+                if (now != null && now.isFull()) {
                     notices.add(new Notice(Tone.ALERT, "QUEUE FULL " + server.name()));
                 }
                 if (isLagging(server, nanos)) {
@@ -204,11 +203,5 @@ final class Ensemble {
         return servers.stream().anyMatch(server -> server.is("follower", nanos) || server.is("observer", nanos))
                 ? "; the leader is none of them"
                 : "";
-    }
-
-    private long count(Set<Health> healths, long nanos) {
-        return servers.stream()
-                .filter(server -> healths.contains(server.health(nanos)))
-                .count();
     }
 }

@@ -13,21 +13,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param nanos the time, from `System.nanoTime()`
 record EnsembleSample(long nanos, List<RunningServer> servers) {
-    private static final List<Column> COLUMNS = Stream.concat(
-                    Stream.of("server", "role").map(title -> Column.text(title, 0)),
-                    Stream.of(
-                                    "last zxid",
-                                    "behind",
-                                    "requests/s",
-                                    "read ms",
-                                    "write ms",
-                                    "waiting",
-                                    "clients",
-                                    "sessions",
-                                    "znodes",
-                                    "watches")
-                            .map(title -> Column.number(title, 0)))
-            .toList();
+    private static final List<Column> COLUMNS = List.of(
+            Column.text("server", 0),
+            Column.text("role", 0),
+            Column.number("last zxid", 0),
+            Column.number("behind", 0),
+            Column.number("requests/s", 0),
+            Column.number("read ms", 0),
+            Column.number("write ms", 0),
+            Column.number("waiting", 0),
+            Column.number("clients", 0),
+            Column.number("sessions", 0),
+            Column.number("znodes", 0),
+            Column.number("watches", 0));
 
     private static final int MAX_PATHS = 10;
 
@@ -35,7 +33,7 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
     ///
     /// @param before an earlier sample of the same servers; null if this is the first
     List<String> lines(@Nullable EnsembleSample before) {
-        long highest = RunningServer.highestZxid(servers).value();
+        Zxid highest = RunningServer.highestZxid(servers);
         List<Row> rows = IntStream.range(0, servers.size())
                 .mapToObj(i -> new Row("", row(i, highest, before)))
                 .toList();
@@ -45,23 +43,19 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
                 .toList();
     }
 
-    private List<Cell> row(int index, long highest, @Nullable EnsembleSample before) {
+    private List<Cell> row(int index, Zxid highest, @Nullable EnsembleSample before) {
         RunningServer server = servers.get(index);
         if (!server.isServing()) {
             return List.of(Cell.of(server.name()), Cell.of(server.answersAtAll() ? "serves nobody" : server.silence()));
         }
-        Activity activity = new Activity(
-                before == null ? null : new Reading(before.servers.get(index), before.nanos),
-                new Reading(server, nanos));
-        long zxid = server.zxid().orElse(Zxid.ZERO).value();
+        Reading from = before == null ? null : new Reading(before.servers.get(index), before.nanos);
+        Activity activity = new Activity(from, new Reading(server, nanos));
+        Zxid zxid = activity.to().zxid();
         return List.of(
                 Cell.of(server.name()),
                 Cell.of(server.mode().orElse("-")),
-                Cell.of("0x" + Long.toHexString(zxid)),
-                Cell.of(
-                        new Zxid(zxid).epoch() == new Zxid(highest).epoch()
-                                ? Long.toString(highest - zxid)
-                                : "an epoch"),
+                Cell.of(zxid.toString()),
+                Cell.of(zxid.epoch() == highest.epoch() ? Long.toString(highest.value() - zxid.value()) : "an epoch"),
                 Cell.count(activity.requestsPerSecond()),
                 Cell.of(activity.mean("readlatency"), "%.2f"),
                 Cell.of(activity.mean("updatelatency"), "%.2f"),

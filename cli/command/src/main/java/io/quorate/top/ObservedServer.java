@@ -1,14 +1,13 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.model.Zxid;
+import io.quorate.command.Sentences;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class ObservedServer {
     /// A server that takes longer is shown as one that does not reply.
     private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
-
-    /// The defaults of `globalOutstandingLimit`: Quorate's and ZooKeeper's.
-    private static final int REQUESTS_IN_FLIGHT = 16_384;
-
-    private static final int REQUESTS_IN_FLIGHT_OF_APACHE = 1_000;
 
     /// The longest reason that fits into a row.
     private static final int MAX_REASON = 80;
@@ -174,36 +168,13 @@ final class ObservedServer {
         return now != null && now.server().is(mode);
     }
 
-    long zxid() {
-        return last == null ? 0 : zxidOf(last);
-    }
-
     /// Whether it still has not applied what the other server had applied one reading before. Differences within one
     /// round are normal under load: servers are not asked at exactly the same moment.
     boolean lagsBehind(ObservedServer other) {
         return other.before != null
                 && last != null
                 && other.before.nanos() < last.nanos()
-                && zxid() < zxidOf(other.before);
-    }
-
-    private static long zxidOf(Reading reading) {
-        return reading.server().zxid().orElse(Zxid.ZERO).value();
-    }
-
-    OptionalDouble waitingRequests(long nanos) {
-        Reading now = current(nanos);
-        return now == null ? OptionalDouble.empty() : now.server().metric("outstanding_requests", "Outstanding: ");
-    }
-
-    /// The number of requests in flight at which a server stops reading from its clients.
-    int waitingLimit() {
-        if (last == null) {
-            return REQUESTS_IN_FLIGHT;
-        }
-        int others = (int) last.server().metric("quorum_size").orElse(1) - 1;
-        int all = last.server().isQuorate() ? REQUESTS_IN_FLIGHT : REQUESTS_IN_FLIGHT_OF_APACHE;
-        return all / Math.max(1, others);
+                && other.before.zxid().isAfter(last.zxid());
     }
 
     /// The reply to another word; empty if it is unknown or refused.
@@ -213,6 +184,13 @@ final class ObservedServer {
 
     boolean refuses(String word) {
         return refused.contains(word);
+    }
+
+    /// Names those of the words that a server does not allow, to explain missing data.
+    static String refusals(List<ObservedServer> servers, List<String> words) {
+        String refused = Sentences.list(
+                words.stream().filter(word -> servers.stream().anyMatch(server -> server.refuses(word))));
+        return refused.isEmpty() ? "" : "For more, add to 4lw.commands.whitelist: " + refused;
     }
 
     List<ClientConnection> clients() {

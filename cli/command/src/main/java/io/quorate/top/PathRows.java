@@ -16,16 +16,13 @@ final class PathRows {
     private PathRows() {}
 
     static Table of(Ensemble ensemble, long nanos) {
-        List<ObservedServer> serving = ensemble.servers().stream()
-                .filter(server -> server.current(nanos) != null)
-                .toList();
+        List<ObservedServer> serving = ensemble.serving(nanos);
         List<Row> rows = HotPath.in(serving.stream().map(server -> server.text("hotp"))).stream()
                 .filter(path -> path.reads() + path.writes() >= MIN_RATE)
                 .map(path ->
                         new Row(path.path(), List.of(rate(path.reads()), rate(path.writes()), Cell.of(path.path()))))
                 .toList();
-        boolean refused = serving.stream().anyMatch(server -> server.refuses("hotp"));
-        return new Table(COLUMNS, rows, refused ? "For more, add to 4lw.commands.whitelist: hotp" : "");
+        return new Table(COLUMNS, rows, ObservedServer.refusals(serving, List.of("hotp")));
     }
 
     private static Cell rate(double perSecond) {

@@ -29,7 +29,7 @@ final class ServerRows {
     private ServerRows() {}
 
     static Table of(Ensemble ensemble, long nanos) {
-        long highest = ensemble.highestZxid(nanos);
+        Zxid highest = ensemble.highestZxid(nanos);
         return new Table(
                 COLUMNS,
                 ensemble.servers().stream()
@@ -38,30 +38,31 @@ final class ServerRows {
                 "");
     }
 
-    private static List<Cell> cells(Ensemble ensemble, ObservedServer observed, long highest, long nanos) {
+    private static List<Cell> cells(Ensemble ensemble, ObservedServer observed, Zxid highest, long nanos) {
         Activity activity = observed.activity(nanos);
         Cell name = Cell.of(observed.name());
         if (activity == null) {
             return List.of(name, state(observed.health(nanos)), Cell.of(observed.reason(nanos)));
         }
-        RunningServer server = activity.to().server();
+        Reading now = activity.to();
+        RunningServer server = now.server();
         boolean lagging = ensemble.isLagging(observed, nanos);
         boolean silent = !server.allows("mntr");
-        Cell queue = Cell.count(observed.waitingRequests(nanos));
+        Cell queue = Cell.count(now.waitingRequests());
         return List.of(
                 name,
                 lagging ? Cell.of("LAGGING").in(Tone.WARNING) : role(server),
                 Cell.count(activity.requestsPerSecond()),
                 silent ? Cell.of("no mntr").in(Tone.WARNING) : Cell.of(activity.mean("readlatency"), "%.2f"),
                 Cell.of(activity.mean("updatelatency"), "%.2f"),
-                behind(observed.zxid(), highest).in(lagging ? Tone.WARNING : Tone.PLAIN),
-                Ensemble.isFull(observed, nanos) ? queue.in(Tone.ALERT) : queue,
+                behind(now.zxid(), highest).in(lagging ? Tone.WARNING : Tone.PLAIN),
+                now.isFull() ? queue.in(Tone.ALERT) : queue,
                 clients(server),
                 Cell.count(server.metric("global_sessions")),
                 Cell.count(server.metric("znode_count", "Node count: ")),
                 Cell.count(server.metric("watch_count")),
                 uptime(server),
-                Cell.of("0x" + Long.toHexString(observed.zxid())),
+                Cell.of(now.zxid().toString()),
                 Cell.of(server.version().orElse("-")));
     }
 
@@ -87,10 +88,9 @@ final class ServerRows {
                         });
     }
 
-    static Cell behind(long zxid, long highest) {
-        return new Zxid(zxid).epoch() == new Zxid(highest).epoch()
-                ? Cell.count((double) (highest - zxid))
-                : new Cell("epoch", (double) (highest - zxid), Tone.PLAIN);
+    static Cell behind(Zxid zxid, Zxid highest) {
+        double txns = (double) (highest.value() - zxid.value());
+        return zxid.epoch() == highest.epoch() ? Cell.count(txns) : new Cell("epoch", txns, Tone.PLAIN);
     }
 
     /// Excludes the connection of `quorate top` itself.

@@ -13,6 +13,7 @@ import org.jline.utils.AttributedStringBuilder;
 final class ServerSummary {
     private static final int NAME_WIDTH = 10;
     private static final List<String> PERCENTILES = List.of("p50", "p95", "p99", "p999", "max");
+    private static final String LATENCY_COLUMNS = "%8s%9s%9s%9s%9s%9s";
 
     private final List<AttributedString> lines = new ArrayList<>();
     private final int width;
@@ -28,22 +29,23 @@ final class ServerSummary {
             facts.add("state", observed.reason(nanos));
             return facts.lines;
         }
-        RunningServer server = activity.to().server();
+        Reading now = activity.to();
+        RunningServer server = now.server();
         facts.add(
                 "role",
                 server.mode().orElse("-") + ", up " + ServerRows.uptime(server).text() + ", version "
                         + server.version().orElse("-"));
         facts.add(
                 "state",
-                "zxid 0x" + Long.toHexString(observed.zxid()) + ", behind "
-                        + ServerRows.behind(observed.zxid(), ensemble.highestZxid(nanos))
+                "zxid " + now.zxid() + ", behind "
+                        + ServerRows.behind(now.zxid(), ensemble.highestZxid(nanos))
                                 .text()
                         + ", " + count(server.metric("znode_count", "Node count: ")) + " znodes with "
                         + size(server.metric("approximate_data_size")));
         facts.add(
                 "requests",
-                count(activity.requestsPerSecond()) + "/s, " + count(observed.waitingRequests(nanos))
-                        + " waiting (limit " + count(OptionalDouble.of(observed.waitingLimit())) + ")");
+                count(activity.requestsPerSecond()) + "/s, " + count(now.waitingRequests()) + " waiting (limit "
+                        + count(OptionalDouble.of(now.waitingLimit())) + ")");
         facts.add(
                 "clients",
                 ServerRows.clients(server).text() + " connected, " + count(server.metric("global_sessions"))
@@ -61,7 +63,7 @@ final class ServerSummary {
     }
 
     private void latencies(Activity activity) {
-        add("ms", String.format(Locale.ROOT, "%8s%9s%9s%9s%9s%9s", "now", "p50", "p95", "p99", "p99.9", "max"));
+        add("ms", String.format(LATENCY_COLUMNS, "now", "p50", "p95", "p99", "p99.9", "max"));
         latency("reads", "readlatency", activity);
         latency("writes", "updatelatency", activity);
         latency("log flush", "fsynctime", activity);
@@ -69,20 +71,18 @@ final class ServerSummary {
 
     /// The mean since the previous sample, and percentiles since the start of the server.
     private void latency(String name, String metric, Activity activity) {
-        StringBuilder text = new StringBuilder();
-        text.append(String.format(
-                Locale.ROOT, "%8s", Cell.of(activity.mean(metric), "%.2f").text()));
+        List<String> values = new ArrayList<>();
+        values.add(Cell.of(activity.mean(metric), "%.2f").text());
         for (String percentile : PERCENTILES) {
-            text.append(String.format(
-                    Locale.ROOT, "%9s", count(activity.to().server().metric(percentile + "_" + metric))));
+            values.add(count(activity.to().server().metric(percentile + "_" + metric)));
         }
-        add(name, text.toString());
+        add(name, String.format(LATENCY_COLUMNS, values.toArray()));
     }
 
     private static String memory(ObservedServer observed) {
         OptionalDouble free = megabytes(observed, "free");
         OptionalDouble total = megabytes(observed, "total");
-        if (observed.refuses("envi") || free.isEmpty() || total.isEmpty()) {
+        if (free.isEmpty() || total.isEmpty()) {
             return observed.refuses("envi") ? "- (envi is not in its 4lw.commands.whitelist)" : "-";
         }
         return count(OptionalDouble.of(total.getAsDouble() - free.getAsDouble())) + " of "

@@ -4,7 +4,6 @@ import io.quorate.top.Table.Column;
 import io.quorate.top.Table.Row;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +25,8 @@ final class SessionRows {
 
     private static final List<Column> PATHS = List.of(Column.flexible("path"), Column.text("what", 0));
 
+    private static final List<String> WORDS = List.of("cons", "dump", "wchc");
+
     private SessionRows() {}
 
     /// The clients of these servers.
@@ -36,7 +37,7 @@ final class SessionRows {
                 server.clients().forEach(client -> rows.add(row(server, client)));
             }
         }
-        return new Table(COLUMNS, rows, refusals(servers)).withoutEmptyColumns();
+        return new Table(COLUMNS, rows, ObservedServer.refusals(servers, WORDS)).withoutEmptyColumns();
     }
 
     private static Row row(ObservedServer server, ClientConnection client) {
@@ -62,20 +63,12 @@ final class SessionRows {
         return paths == null ? Cell.UNKNOWN : Cell.count(paths.size());
     }
 
-    /// Names the words that the servers do not allow, to explain missing data.
-    private static String refusals(List<ObservedServer> servers) {
-        String words = Stream.of("cons", "dump", "wchc")
-                .filter(word -> servers.stream().anyMatch(server -> server.refuses(word)))
-                .collect(Collectors.joining(", "));
-        return words.isEmpty() ? "" : "For more, add to 4lw.commands.whitelist: " + words;
-    }
-
     /// The ephemeral znodes and the watches of a session.
     static Table paths(List<ObservedServer> servers, String session) {
         // All servers know all ephemeral znodes, but each knows its own clients' watches only.
         Stream<Row> ephemerals = rows(servers, "dump", session, "ephemeral znode");
         Stream<Row> watches = rows(servers, "wchc", session, "watch");
-        return new Table(PATHS, Stream.concat(ephemerals, watches).toList(), refusals(servers));
+        return new Table(PATHS, Stream.concat(ephemerals, watches).toList(), ObservedServer.refusals(servers, WORDS));
     }
 
     private static Stream<Row> rows(List<ObservedServer> servers, String word, String session, String what) {

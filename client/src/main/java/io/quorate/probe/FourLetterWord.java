@@ -34,16 +34,9 @@ public final class FourLetterWord {
 
     /// Blocks for at most about twice `timeoutMillis` for each address of the host.
     ///
+    /// @param tls null if the port does not expect TLS
     /// @throws IOException if no server replies in time
-    public static String ask(ServerAddress server, String word, int timeoutMillis) throws IOException {
-        return ask(server, word, timeoutMillis, null);
-    }
-
-    /// The same for a port that may expect TLS.
-    ///
-    /// @param tls null: the port does not expect it
-    public static String ask(ServerAddress server, String word, int timeoutMillis, @Nullable Tls tls)
-            throws IOException {
+    static String ask(ServerAddress server, String word, int timeoutMillis, @Nullable Tls tls) throws IOException {
         IOException failure = null;
         for (InetAddress address : InetAddress.getAllByName(server.host())) {
             boolean connected = false;
@@ -52,7 +45,10 @@ public final class FourLetterWord {
                 socket.connect(new InetSocketAddress(address, server.port()), timeoutMillis);
                 connected = true;
                 socket.setSoTimeout(timeoutMillis);
-                return tls == null ? askPlain(socket, word, timeoutMillis) : ask(tls.over(socket, server), word);
+                Socket used = tls == null ? socket : tls.over(socket, server);
+                used.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+                InputStream in = tls == null ? awaitPlainReply(socket, timeoutMillis) : used.getInputStream();
+                return new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
             } catch (IOException e) {
                 // "localhost" is two addresses, and a server may listen on one of them only.
                 failure = failure == null || connected ? e : failure;
@@ -61,21 +57,15 @@ public final class FourLetterWord {
         throw failure != null ? failure : new IOException("no address for " + server.host());
     }
 
-    private static String ask(Socket socket, String word) throws IOException {
-        socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-        return read(socket.getInputStream());
-    }
-
     /// Does not close its half of the connection at once: some proxies then close the other half, too.
-    private static String askPlain(Socket socket, String word, int timeoutMillis) throws IOException {
-        socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+    private static InputStream awaitPlainReply(Socket socket, int timeoutMillis) throws IOException {
         InputStream in = new BufferedInputStream(socket.getInputStream());
         if (timeoutMillis > 2 * FIRST_BYTE_MILLIS) {
             socket.setSoTimeout(FIRST_BYTE_MILLIS);
             try {
                 in.mark(1);
                 if (in.read() < 0) {
-                    return "";
+                    return InputStream.nullInputStream();
                 }
                 in.reset();
                 socket.setSoTimeout(timeoutMillis);
@@ -84,10 +74,6 @@ public final class FourLetterWord {
                 socket.setSoTimeout(timeoutMillis - FIRST_BYTE_MILLIS);
             }
         }
-        return read(in);
-    }
-
-    private static String read(InputStream in) throws IOException {
-        return new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
+        return in;
     }
 }

@@ -10,14 +10,11 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Sends four-letter words with or without TLS, and tells a server that refuses this client from one that is down.
@@ -81,7 +78,7 @@ public final class Probe {
     private static String withoutTls(ServerAddress server, int timeoutMillis) throws IOException {
         String reply;
         try {
-            reply = FourLetterWord.ask(server, SRVR, timeoutMillis);
+            reply = FourLetterWord.ask(server, SRVR, timeoutMillis, null);
         } catch (IOException failure) {
             if (!isSilence(failure) && usesTls(server, timeoutMillis)) {
                 throw new RefusedException(server, Refusal.TLS_REQUIRED);
@@ -114,7 +111,7 @@ public final class Probe {
             // The alert that rejects a client's certificate can be lost when the server closes the connection.
             throw new RefusedException(server, Refusal.CLIENT_CERTIFICATE);
         }
-        String reply = FourLetterWord.ask(server, SRVR, timeoutMillis);
+        String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, null);
         if (reply.isEmpty()) {
             return reply;
         }
@@ -147,30 +144,14 @@ public final class Probe {
     private static boolean usesTls(ServerAddress server, int timeoutMillis) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new NoTrust()}, null);
+            // Without a trust manager, every certificate is rejected.
+            context.init(null, new TrustManager[0], null);
             FourLetterWord.ask(server, SRVR, timeoutMillis, new Tls(context, false));
             return true;
         } catch (IOException failure) {
             return Refusal.of(failure).isPresent();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has TLS", e);
-        }
-    }
-
-    private static final class NoTrust implements X509TrustManager {
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("no certificate is trusted");
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("no certificate is trusted");
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

@@ -3,8 +3,8 @@ package io.quorate.probe;
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.SocketTimeoutException;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +40,8 @@ public record RunningServer(
 
     /// ZooKeeper interprets these words as a frame length, and logs a warning.
     private static final Set<String> OURS = Set.of("hash", "hotp");
+
+    private static final Pattern RELEASE = Pattern.compile("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}");
 
     public RunningServer {
         answers = Map.copyOf(answers);
@@ -97,13 +100,11 @@ public record RunningServer(
 
     /// What to do about the servers that refuse the client: one text for each kind of refusal.
     public static List<String> refusals(List<RunningServer> servers) {
-        Map<Refusal, StringJoiner> names = new EnumMap<>(Refusal.class);
-        for (RunningServer server : servers) {
-            server.refusal.ifPresent(refusal -> names.computeIfAbsent(refusal, ignored -> new StringJoiner(", "))
-                    .add(server.name()));
-        }
-        return names.entrySet().stream()
-                .map(entry -> entry.getKey().sentences(entry.getValue().toString()))
+        return servers.stream()
+                .flatMap(server -> server.refusal.stream())
+                .distinct()
+                .sorted()
+                .map(kind -> kind.sentences(names(servers, server -> server.refusal.equals(Optional.of(kind)))))
                 .toList();
     }
 
@@ -161,6 +162,18 @@ public record RunningServer(
         return version().orElse("").contains("quorate");
     }
 
+    /// Its release of Apache ZooKeeper; empty if it is Quorate, or if its version is unknown.
+    public Optional<Version> apacheRelease() {
+        Matcher numbers = RELEASE.matcher(version().orElse(""));
+        return !isQuorate() && numbers.lookingAt() ? Optional.of(Version.parse(numbers.group())) : Optional.empty();
+    }
+
+    public boolean isApacheBefore(String release) {
+        return apacheRelease()
+                .map(own -> own.compareTo(Version.parse(release)) < 0)
+                .orElse(false);
+    }
+
     public boolean ordersWrites() {
         return is("leader") || is("standalone");
     }
@@ -189,13 +202,9 @@ public record RunningServer(
 
     /// Minimum, mean and maximum in milliseconds; empty if they are unknown.
     public List<Double> latencies() {
-        Optional<String> line = line("srvr", "Latency min/avg/max: ");
-        return parsed(
-                        line,
-                        text -> Stream.of(text.split("/", -1))
-                                .map(Double::valueOf)
-                                .toList())
-                .orElse(List.of());
+        Function<String, List<Double>> parser =
+                text -> Stream.of(text.split("/", -1)).map(Double::valueOf).toList();
+        return parsed(line("srvr", "Latency min/avg/max: "), parser).orElse(List.of());
     }
 
     public OptionalLong outstanding() {

@@ -1,5 +1,5 @@
-/// One server as it is set up on its machine, Quorate's or Apache's: configuration, JVM options, process, admin
-/// port and release.
+/// One server as it is set up on its machine, Quorate's or Apache's: configuration, JVM options, process and admin
+/// port.
 ///
 /// Promises that looking changes nothing, and takes no lock.
 @NullMarked

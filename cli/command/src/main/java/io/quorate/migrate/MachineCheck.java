@@ -2,7 +2,6 @@ package io.quorate.migrate;
 
 import io.quorate.doctor.checks.ClockCheck;
 import io.quorate.doctor.findings.Findings;
-import io.quorate.installation.ServerRelease;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -70,12 +70,14 @@ record MachineCheck(MigrationPlan plan, Direction direction, EnsembleStatus ense
 
     private void version(Planned server, OperatorCommands.Output output) {
         String last = last(output);
+        boolean isQuorate =
+                String.join(" ", output.lines()).toLowerCase(Locale.ROOT).contains("quorate");
         if (output.exitCode() != 0) {
             findings.error(
                     server.name(),
                     "What is to be started there does not run: it said '" + last + "'.",
                     "Install " + direction.toName() + " and " + direction.java() + " there.");
-        } else if (ServerRelease.isQuorate(String.join(" ", output.lines())) != (direction == Direction.TO_QUORATE)) {
+        } else if (isQuorate != (direction == Direction.TO_QUORATE)) {
             findings.error(
                     server.name(),
                     "What is to be started there is not " + direction.toName() + ": it said '" + last + "'.",

@@ -8,7 +8,6 @@ import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ForeignConfig;
-import io.quorate.installation.ServerRelease;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
@@ -175,12 +174,12 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
     private void versions() {
         for (RunningServer server : ensemble.servers()) {
             String version = server.version().orElse("");
-            if (ServerRelease.isApacheBefore(version, "3.5.0")) {
+            if (server.isApacheBefore("3.5.0")) {
                 findings.error(
                         server.name(),
                         "It is Apache ZooKeeper " + version + ", which is not supported in one ensemble with Quorate.",
                         "Upgrade all servers to the newest 3.9 first.");
-            } else if (ServerRelease.isApacheBefore(version, "3.9.4")) {
+            } else if (server.isApacheBefore("3.9.4")) {
                 findings.warning(
                         server.name(),
                         "It is Apache ZooKeeper " + version

@@ -2,7 +2,6 @@ package io.quorate.doctor.checks;
 
 import io.quorate.command.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
-import io.quorate.installation.ServerRelease;
 import io.quorate.probe.RunningServer;
 import java.util.List;
 import java.util.Optional;
@@ -75,10 +74,9 @@ record ServerHealthCheck(RunningServer server, Findings.Place findings) {
     }
 
     private void release() {
-        Optional<String> version = server.version();
-        if (version.isPresent() && ServerRelease.isApacheBefore(version.get(), "3.9.4")) {
+        if (server.isApacheBefore("3.9.4")) {
             findings.note(
-                    "It is Apache ZooKeeper " + version.get()
+                    "It is Apache ZooKeeper " + server.version().orElseThrow()
                             + "; 3.9.4 notices holes in logs that older ones pass on.",
                     "Upgrade it, in any case before it is in one ensemble with Quorate.");
         }

@@ -30,7 +30,6 @@ import io.quorate.probe.RunningServer;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.log.LogSummary;
-import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +96,7 @@ record Doctor(Findings findings, List<String> summary) {
                 summary.add(data + ": no data yet");
                 return;
             }
-            int longest = longestRecord(configured, data, log, inUse);
+            int longest = longestRecord(configured, inUse);
             DataFiles folder = DataFiles.read(data, log, longest, inUse);
             new SnapshotCheck(configured, folder, findings).check();
             new LogFileCheck(folder, findings).check();
@@ -114,13 +113,10 @@ record Doctor(Findings findings, List<String> summary) {
 
     /// The size of the longest record, so that one that is only longer than `jute.maxbuffer` is not reported as
     /// damaged.
-    private int longestRecord(ConfiguredServer configured, Path data, Path log, boolean inUse) throws IOException {
+    private int longestRecord(ConfiguredServer configured, boolean inUse) throws IOException {
         int limit = configured.maxRecordBytes();
-        OversizedRecord oversize = OversizedRecord.in(
-                new RealDisk(),
-                data.resolve(ConfiguredServer.VERSION_DIRECTORY),
-                log.resolve(ConfiguredServer.VERSION_DIRECTORY),
-                limit);
+        List<Path> folders = configured.folders();
+        OversizedRecord oversize = OversizedRecord.in(new RealDisk(), folders.getFirst(), folders.getLast(), limit);
         if (oversize == null) {
             return limit;
         }
@@ -136,9 +132,7 @@ record Doctor(Findings findings, List<String> summary) {
     }
 
     private static String contents(DataFiles folder) {
-        long bytes = folder.snapshots().stream()
-                        .mapToLong(SnapshotSummary::sizeBytes)
-                        .sum()
+        long bytes = folder.snapshotBytes()
                 + folder.logs().stream().mapToLong(LogSummary::validBytes).sum();
         return Sentences.count(folder.snapshots().size(), "snapshot") + ", "
                 + Sentences.count(folder.logs().size(), "log file") + ", " + ByteSize.text(bytes);

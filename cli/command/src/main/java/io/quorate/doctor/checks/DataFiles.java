@@ -27,6 +27,11 @@ public record DataFiles(
         NumberSummary acceptedEpoch,
         NumberSummary currentEpoch) {
 
+    /// How a server gets rid of files that cannot be repaired, as a part of a remedy.
+    static final String START_EMPTY = "move " + ConfiguredServer.VERSION_DIRECTORY + " aside and start this one";
+
+    static final String FROM_PEERS = "While other servers serve, " + START_EMPTY + ": it gets everything from them.";
+
     public static DataFiles read(Path data, Path log, int maxRecordBytes, boolean inUse) throws IOException {
         Path snapshotFolder = data.resolve(ConfiguredServer.VERSION_DIRECTORY);
         Path logFolder = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
@@ -39,6 +44,10 @@ public record DataFiles(
                 Files.isDirectory(snapshotFolder) ? inspection.snapshots(snapshotFolder) : List.of(),
                 inspection.acceptedEpoch(snapshotFolder),
                 inspection.currentEpoch(snapshotFolder));
+    }
+
+    public long snapshotBytes() {
+        return snapshots.stream().mapToLong(SnapshotSummary::sizeBytes).sum();
     }
 
     /// The newest snapshot that a start could use.

@@ -11,8 +11,10 @@ import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Checks that the directories exist, who owns them, and whether they contain unknown files.
@@ -91,8 +93,11 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
     }
 
     private void ownerAccess(Path path) {
-        if (FileOwners.ownerLacksAccess(path)) {
-            findings.repairable(Severity.ERROR, path, "Its owner cannot read and write it.", new Repair.Permit(path));
+        var repair = new Repair.Permit(path);
+        Set<PosixFilePermission> permissions = FileOwners.permissions(path);
+        // A system without permissions reports none.
+        if (!permissions.isEmpty() && !permissions.containsAll(repair.needed())) {
+            findings.repairable(Severity.ERROR, path, "Its owner cannot read and write it.", repair);
         }
     }
 

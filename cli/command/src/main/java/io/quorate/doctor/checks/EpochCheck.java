@@ -3,7 +3,6 @@ package io.quorate.doctor.checks;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.storage.inspection.NumberSummary;
 
@@ -11,8 +10,7 @@ import io.quorate.storage.inspection.NumberSummary;
 /// repair writes a number only if other files prove it.
 public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end, Findings findings) {
     private static final String BY_HAND =
-            "Nobody can tell from these files what else was promised. While other servers" + " serve, move "
-                    + ConfiguredServer.VERSION_DIRECTORY + " aside and start this one: it gets everything from them.";
+            "Nobody can tell from these files what else was promised. " + DataFiles.FROM_PEERS;
 
     public static void check(DataFiles folder, Findings findings) {
         EpochCheck epochs = new EpochCheck(folder.acceptedEpoch(), folder.currentEpoch(), folder.end(), findings);

@@ -34,13 +34,4 @@ final class FileOwners {
     static boolean othersMayWrite(Path path) {
         return permissions(path).contains(PosixFilePermission.OTHERS_WRITE);
     }
-
-    /// Whether the owner cannot read or write it. False on systems without permissions.
-    static boolean ownerLacksAccess(Path path) {
-        Set<PosixFilePermission> permissions = permissions(path);
-        return !permissions.isEmpty()
-                && !(permissions.contains(PosixFilePermission.OWNER_READ)
-                        && permissions.contains(PosixFilePermission.OWNER_WRITE)
-                        && (!Files.isDirectory(path) || permissions.contains(PosixFilePermission.OWNER_EXECUTE)));
-    }
 }

@@ -3,7 +3,6 @@ package io.quorate.doctor.checks;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.log.LogTail;
@@ -12,8 +11,7 @@ import java.util.List;
 
 /// Checks that the log is one history: no damaged file, no gap, and no files of a discarded history.
 public record LogFileCheck(DataFiles folder, Findings findings) {
-    private static final String FROM_PEERS = "Keep all files. While other servers serve, move "
-            + ConfiguredServer.VERSION_DIRECTORY + " aside and start this one: it gets everything from them.";
+    private static final String FROM_PEERS = "Keep all files. " + DataFiles.FROM_PEERS;
 
     public void check() {
         folder.logs().forEach(this::alone);

@@ -50,9 +50,8 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
             findings.error(
                     snapshot.file(),
                     what + " There is no snapshot that can be read.",
-                    "Keep all files. If other servers serve, move " + ConfiguredServer.VERSION_DIRECTORY
-                            + " aside and start this one: it gets everything from them. If none does, a backup of a"
-                            + " snapshot is needed.");
+                    "Keep all files. If other servers serve, " + DataFiles.START_EMPTY
+                            + ": it gets everything from them. If none does, a backup of a snapshot is needed.");
         } else if (snapshot.finished() && newer) {
             // The log must contain all txns up to this snapshot. Otherwise txns that a leader sent only in the
             // snapshot are lost.
@@ -60,8 +59,7 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
                     snapshot.file(),
                     what + " A start goes back to the snapshot at " + folder.base()
                             + ", and is refused unless the log leads from there past this one.",
-                    "While other servers serve, move " + ConfiguredServer.VERSION_DIRECTORY
-                            + " aside and start this one; otherwise keep all files.");
+                    "While other servers serve, " + DataFiles.START_EMPTY + "; otherwise keep all files.");
         } else {
             findings.repairable(
                     Severity.WARNING,
@@ -102,7 +100,7 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
     private void many() {
         List<SnapshotSummary> snapshots = folder.snapshots();
         boolean purged = !configured.setting("autopurge.purgeInterval", "0").matches("0+\\D*");
-        long bytes = snapshots.stream().mapToLong(SnapshotSummary::sizeBytes).sum()
+        long bytes = folder.snapshotBytes()
                 + folder.logs().stream().mapToLong(LogSummary::sizeBytes).sum();
         if (!purged && snapshots.size() > MANY) {
             findings.warning(

@@ -25,6 +25,7 @@ public final class StartCheck {
     ///
     /// @param longestRecord the size limit of a record in bytes
     public static String check(ConfiguredServer configured, Path data, Path log, int longestRecord, Findings findings) {
+        Findings.Place files = findings.at(data);
         ServerConfig config = configured.config();
         StorageSettings usual = StorageSettings.defaults();
         StorageSettings settings = new StorageSettings(
@@ -45,15 +46,14 @@ public final class StartCheck {
             boolean mayHeal = config != null && new Startup(config).mayHeal();
             RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
             if (directory.damage() != null) {
-                findings.error(
-                        data,
+                files.error(
                         "A server would not start on these files: " + directory.damage() + ".",
                         "Start it while the other servers serve: it sets the files aside and gets everything from"
                                 + " them. Apache's server does so only after you move "
                                 + ConfiguredServer.VERSION_DIRECTORY + " aside.");
                 return "";
             }
-            compareDigests(data, loaded, findings);
+            compareDigests(loaded, files);
             Tree tree = loaded.state();
             var contents = new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.memoryBytes());
             HeapCheck.check(configured, contents, findings);
@@ -61,24 +61,20 @@ public final class StartCheck {
                     + " and " + tree.sessionCount() + " sessions, up to " + loaded.lastLogged() + ", and "
                     + contents.need();
         } catch (StorageFailure failure) {
-            findings.error(
-                    data,
+            files.error(
                     "A server would not start on these files: " + failure.getMessage() + ".",
                     configured.isEnsemble()
-                            ? "While other servers serve, move " + ConfiguredServer.VERSION_DIRECTORY
-                                    + " aside and start this one: it gets everything from them. Never do that to"
-                                    + " several servers at once."
+                            ? DataFiles.FROM_PEERS + " Never do that to several servers at once."
                             : "Keep a copy of all files before you try anything.");
         } catch (OutOfMemoryError ignored) {
-            findings.warning(
-                    data,
+            files.warning(
                     "This command has too little memory for the data, so it could not check whether a server would start.",
                     "Give it as much as the server has: ZK_SERVER_HEAP=4000 quorate doctor ...");
         }
         return "";
     }
 
-    private static void compareDigests(Path data, RecoveredState<Tree> loaded, Findings findings) {
+    private static void compareDigests(RecoveredState<Tree> loaded, Findings.Place files) {
         if (loaded.recent().isEmpty()) {
             return;
         }
@@ -86,13 +82,11 @@ public final class StartCheck {
         TxnDigest expected = last.digest();
         TxnDigest found = loaded.state().digest();
         if (expected != null && expected.version() == found.version() && !expected.equals(found)) {
-            findings.error(
-                    data,
+            files.error(
                     "The tree of this server after " + last.zxid() + " is not the one its leader had: their digests"
                             + " differ.",
-                    "While other servers serve, move " + ConfiguredServer.VERSION_DIRECTORY
-                            + " aside and start this one: it gets the tree from them. Look first who is right: compare"
-                            + " what each shows.");
+                    "While other servers serve, " + DataFiles.START_EMPTY
+                            + ": it gets the tree from them. Look first who is right: compare what each shows.");
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
 /// Findings as text, errors first: where, what is wrong, and what to do.
 public final class FindingsReport {
     private static final int WIDTH = 100;
-    private static final int INDENT = 9;
+    private static final String INDENT = " ".repeat(9);
     private static final String REMEDY = "-> ";
 
     private FindingsReport() {}
@@ -23,10 +23,10 @@ public final class FindingsReport {
         for (Severity severity : Severity.values()) {
             Map<Finding, Set<String>> merged = merge(findings, severity);
             merged.forEach((finding, where) -> {
-                lines.addAll((pad(severity.word()) + places(where)).lines().toList());
-                lines.addAll(wrapped(finding.what(), ""));
+                lines.addAll(places(severity, where));
+                lines.addAll(Sentences.wrap(INDENT, finding.what(), WIDTH));
                 if (!remedy(finding).isEmpty()) {
-                    lines.addAll(wrapped(remedy(finding), REMEDY));
+                    lines.addAll(Sentences.wrap(INDENT + REMEDY, remedy(finding), WIDTH));
                 }
                 lines.add("");
             });
@@ -53,9 +53,12 @@ public final class FindingsReport {
     }
 
     /// On one line if they fit, else each on its own.
-    private static String places(Set<String> places) {
-        String line = String.join(", ", places);
-        return line.length() <= WIDTH - INDENT ? line : String.join("\n" + " ".repeat(INDENT), places);
+    private static List<String> places(Severity severity, Set<String> places) {
+        String start = severity.word() + INDENT.substring(severity.word().length());
+        String line = start + String.join(", ", places);
+        return (line.length() <= WIDTH ? line : start + String.join("\n" + INDENT, places))
+                .lines()
+                .toList();
     }
 
     private static String remedy(Finding finding) {
@@ -66,13 +69,5 @@ public final class FindingsReport {
     /// Breaks text into lines.
     public static List<String> wrapped(String sentences) {
         return Sentences.wrap("", sentences, WIDTH);
-    }
-
-    private static List<String> wrapped(String sentence, String mark) {
-        return Sentences.wrap(" ".repeat(INDENT) + mark, sentence, WIDTH);
-    }
-
-    private static String pad(String word) {
-        return word + " ".repeat(INDENT - word.length());
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 
@@ -65,9 +66,7 @@ public sealed interface Repair {
 
         @Override
         public void apply(String aside) throws IOException {
-            if (Files.exists(file)) {
-                MoveAside.of(file).apply(aside);
-            }
+            MoveAside.of(file).apply(aside);
             Path unused = Files.createDirectories(file.toAbsolutePath().getParent());
             Files.write(
                     file,
@@ -100,6 +99,11 @@ public sealed interface Repair {
 
     /// Gives the owner permission to read and write.
     record Permit(Path path) implements Repair {
+        /// What the owner must be allowed to do.
+        public Set<PosixFilePermission> needed() {
+            return PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwx------" : "rw-------");
+        }
+
         @Override
         public String sentence() {
             return "Let the owner of " + path + " read and write it.";
@@ -108,11 +112,7 @@ public sealed interface Repair {
         @Override
         public void apply(String aside) throws IOException {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
-            permissions.add(PosixFilePermission.OWNER_READ);
-            permissions.add(PosixFilePermission.OWNER_WRITE);
-            if (Files.isDirectory(path)) {
-                permissions.add(PosixFilePermission.OWNER_EXECUTE);
-            }
+            permissions.addAll(needed());
             Path unused = Files.setPosixFilePermissions(path, permissions);
         }
     }

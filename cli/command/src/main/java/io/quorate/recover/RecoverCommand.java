@@ -138,12 +138,13 @@ public final class RecoverCommand extends Subcommand {
         checkStopped(config);
         Set<ServerId> lostIds = lostIds(membership);
         List<MemberState> others = MemberSurvey.of(config, lostIds);
-        RecoveryText.findings(config, survivor, others).forEach(this::say);
+        RecoveryText text = new RecoveryText(config, survivor, this::say);
+        text.findings(others);
         check(membership, survivor, others);
         long epoch = epoch(membership.self(), survivor, others);
         MembersChange change = MembersChange.of(server, config, keepsMembers, epoch);
         checkFreeSpace(config, survivor);
-        RecoveryText.plan(config, survivor, change).forEach(this::say);
+        text.plan(change);
         if (!yes) {
             if (!confirms()) {
                 return fail(1, "Nothing was done.");
@@ -159,7 +160,7 @@ public final class RecoverCommand extends Subcommand {
                     "The recovery is not complete: " + e.getMessage()
                             + ". Remove the cause, and run the command again; until then the server does not start.");
         }
-        RecoveryText.nextSteps(file, change).forEach(this::say);
+        text.nextSteps(file, change);
         return 0;
     }
 

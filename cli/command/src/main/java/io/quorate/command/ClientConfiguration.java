@@ -4,6 +4,7 @@ import io.quorate.client.ClientSettings;
 import io.quorate.client.Sasl;
 import io.quorate.client.Tls;
 import io.quorate.probe.Probe;
+import io.quorate.sasl.LoginFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -150,7 +151,7 @@ public final class ClientConfiguration {
     private @Nullable Sasl sasl() {
         try {
             return SaslProperties.read(properties);
-        } catch (IOException e) {
+        } catch (LoginFailure e) {
             throw unusable(String.valueOf(e.getMessage()));
         }
     }

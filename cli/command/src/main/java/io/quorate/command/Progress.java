@@ -18,18 +18,15 @@ public final class Progress implements AutoCloseable {
     private static final int MAX_COLUMNS = 79;
 
     private final PrintStream terminal;
-    private final @Nullable ScheduledExecutorService timer;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("progress").daemon().factory());
     private @Nullable Supplier<String> text;
     private boolean drawn;
 
     /// @param interval between two updates; null to show nothing
     Progress(PrintStream terminal, @Nullable Duration interval) {
         this.terminal = terminal;
-        if (interval == null) {
-            timer = null;
-        } else {
-            timer = Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("progress").daemon().factory());
+        if (interval != null) {
             var unused = timer.scheduleWithFixedDelay(
                     this::draw, interval.toNanos(), interval.toNanos(), TimeUnit.NANOSECONDS);
         }
@@ -68,8 +65,6 @@ public final class Progress implements AutoCloseable {
     @Override
     public void close() {
         hide();
-        if (timer != null) {
-            timer.shutdown();
-        }
+        timer.shutdown();
     }
 }

@@ -24,10 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// @param contacts without the servers of other ensembles
 /// @param config null if no server is in sync
 record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
-    EnsembleSurvey {
-        contacts = List.copyOf(contacts);
-    }
-
     /// Blocks until all servers have replied or timed out.
     ///
     /// @param named the server in question; if it is given by address, it decides which ensemble is meant
@@ -153,9 +149,11 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
 
     /// Whether the member's line has this client address, or this host and no client address.
     private static boolean isAt(Member member, ServerAddress address) {
-        return member.hasClientAddress()
-                ? hasAddress(member, address)
-                : Hosts.areSame(member.address().host(), address.host());
+        return member.hasClientAddress() ? hasAddress(member, address) : isOn(member, address);
+    }
+
+    private static boolean isOn(Member member, ServerAddress machine) {
+        return Hosts.areSame(member.address().host(), machine.host());
     }
 
     private Optional<ServerId> only(Predicate<Member> condition) {
@@ -184,12 +182,9 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
     Optional<ServerId> idOf(ServerName name) {
         return switch (name) {
             case ServerName.ById(ServerId id) -> only(member -> member.server().equals(id));
-            case ServerName.ByAddress address
-            when address.hasPort() -> contactOf(address).flatMap(this::idOf);
-            case ServerName.ByAddress host ->
-                only(member -> Hosts.areSame(
-                                member.address().host(), host.address().host()))
-                        .or(() -> contactOf(host).flatMap(this::idOf));
+            case ServerName.ByAddress named ->
+                only(member -> !named.hasPort() && isOn(member, named.address()))
+                        .or(() -> contactOf(named).flatMap(this::idOf));
         };
     }
 

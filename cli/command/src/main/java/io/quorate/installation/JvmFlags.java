@@ -25,7 +25,7 @@ public record JvmFlags(List<Path> sources, List<String> words) {
             "^\\s*(?:export\\s+)?(JVMFLAGS|SERVER_JVMFLAGS|ZK_SERVER_HEAP)=(\"[^\"]*\"|'[^']*'|\\S*)",
             Pattern.MULTILINE);
     private static final String SHARE = "-XX:MaxRAMPercentage=";
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})([kKmMgGtT]?)");
+    private static final Pattern SIZE = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,15})([kKmMgGtT]?)");
 
     public JvmFlags {
         sources = List.copyOf(sources);
@@ -97,10 +97,7 @@ public record JvmFlags(List<Path> sources, List<String> words) {
                 double share = Double.parseDouble(word.substring(SHARE.length())) / 100;
                 heap = OptionalLong.of((long) (share * machineBytes()));
             }
-            String size = word.startsWith("-Xmx")
-                    ? word.substring(4)
-                    : word.startsWith("-XX:MaxHeapSize=") ? word.substring(16) : "";
-            Matcher matcher = SIZE.matcher(size);
+            Matcher matcher = SIZE.matcher(word);
             if (matcher.matches()) {
                 String unit = matcher.group(2).toLowerCase(Locale.ROOT);
                 int shift = 10 * List.of("", "k", "m", "g", "t").indexOf(unit);

@@ -15,11 +15,6 @@ import java.util.OptionalDouble;
 
 /// The replies of all servers of a plan at one time.
 record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
-    EnsembleStatus {
-        planned = List.copyOf(planned);
-        servers = List.copyOf(servers);
-    }
-
     /// Blocks until all have replied or timed out.
     static EnsembleStatus ask(MigrationPlan plan, Probe probe) throws InterruptedException {
         return new EnsembleStatus(plan.servers(), RunningServer.ask(plan.addresses(), probe));

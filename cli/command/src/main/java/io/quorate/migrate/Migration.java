@@ -40,7 +40,7 @@ record Migration(
     /// The server that was being replaced when an earlier run ended.
     Optional<Planned> interrupted(EnsembleStatus ensemble) {
         return plan.servers().stream()
-                .filter(server -> progress.of(server) == Progress.STOPPING || progress.of(server) == Progress.STARTING)
+                .filter(server -> progress.isAt(server, Progress.STOPPING) || progress.isAt(server, Progress.STARTING))
                 .filter(server -> !direction.isDone(ensemble.of(server)))
                 .findFirst();
     }
@@ -111,7 +111,7 @@ record Migration(
                     now -> now.problem(Optional.empty()));
             awaitCanStop(server);
         }
-        boolean mayBeComing = away && progress.of(server) == Progress.STARTING;
+        boolean mayBeComing = away && progress.isAt(server, Progress.STARTING);
         if (mayBeComing && progress.isReversed()) {
             stopIfRunning(server);
         } else if (answers && !mayBeComing) {

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 final class MigrationState {
     /// The progress of one server.
     enum Progress {
-        NONE,
         /// The old server was told to stop, and the new one not yet to start.
         STOPPING,
         /// The new server was told to start.
@@ -42,14 +41,8 @@ final class MigrationState {
         lines.setProperty("direction", direction.name());
     }
 
-    Progress of(MigrationPlan.Planned server) {
-        String text = lines.getProperty("server." + server.id(), Progress.NONE.name());
-        for (Progress progress : Progress.values()) {
-            if (progress.name().equals(text)) {
-                return progress;
-            }
-        }
-        return Progress.NONE;
+    boolean isAt(MigrationPlan.Planned server, Progress progress) {
+        return progress.name().equals(lines.getProperty("server." + server.id()));
     }
 
     /// Whether the server that is down was being replaced in the other direction.

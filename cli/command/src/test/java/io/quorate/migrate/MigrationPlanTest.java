@@ -66,13 +66,13 @@ final class MigrationPlanTest {
         state.note(two, MigrationState.Progress.STARTING);
 
         MigrationState again = new MigrationState(file, Direction.TO_QUORATE);
-        assertThat(again.of(one)).isEqualTo(MigrationState.Progress.DONE);
-        assertThat(again.of(two)).isEqualTo(MigrationState.Progress.STARTING);
+        assertThat(again.isAt(one, MigrationState.Progress.DONE)).isTrue();
+        assertThat(again.isAt(two, MigrationState.Progress.STARTING)).isTrue();
         assertThat(again.isReversed()).isFalse();
 
         MigrationState back = new MigrationState(file, Direction.BACK);
-        assertThat(back.of(one)).isEqualTo(MigrationState.Progress.NONE);
-        assertThat(back.of(two)).isEqualTo(MigrationState.Progress.STARTING);
+        assertThat(MigrationState.Progress.values()).noneMatch(progress -> back.isAt(one, progress));
+        assertThat(back.isAt(two, MigrationState.Progress.STARTING)).isTrue();
         assertThat(back.isReversed()).isTrue();
         back.close();
         assertThat(file).doesNotExist();

@@ -2,6 +2,7 @@ package io.quorate.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import io.quorate.runtime.Server;
@@ -126,6 +127,24 @@ public final class ThreeServers implements AutoCloseable {
             }
         }
         await(() -> running.values().stream().allMatch(server -> server.status().serving()));
+        return this;
+    }
+
+    /// Waits until the running servers serve in one epoch, and each knows that exactly they are in sync.
+    ///
+    /// The leader may still count a follower after {@link #stop(int)} has returned. A change of leader needs only a
+    /// quorum, so the third server may still serve in the former epoch when the change is reported.
+    public ThreeServers awaitInSync() throws Exception {
+        List<ServerId> ids = running.keySet().stream().map(ServerId::new).toList();
+        await(() -> {
+            List<Status> statuses =
+                    running.values().stream().map(Server::status).toList();
+            long epoch = statuses.getFirst().epoch();
+            return statuses.stream()
+                    .allMatch(status -> status.serving()
+                            && status.epoch() == epoch
+                            && status.inSync().equals(ids));
+        });
         return this;
     }
 

@@ -19,14 +19,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `status --can-stop` and `leader` with real servers, the default whitelist, and no client ports in the server lines.
+@Timeout(180)
 final class EnsembleCommandsTest {
     @TempDir
     private Path directory;
@@ -43,47 +44,42 @@ final class EnsembleCommandsTest {
         return CommandRun.of(new LeaderCommand(defaultAdminPort), arguments);
     }
 
-    /// On a busy machine, a server may miss the timeout of one check, or be out of sync for a moment.
-    private static String untilItSays(String text, Supplier<CommandRun> command) {
-        for (int tries = 1; ; tries++) {
-            CommandRun run = command.get();
-            String said = "exit " + run.exitCode() + ": " + run.out() + run.err();
-            if (said.contains(text) || tries == 20) {
-                assertThat(said).contains(text);
-                return said;
-            }
-        }
+    /// Asserts the exit code 1 and returns the answer.
+    private static String cannotStop(String servers, int server) {
+        CommandRun run = canStop(servers, server);
+        assertThat(run.exitCode()).as(run.out() + run.err()).isOne();
+        return run.out();
     }
 
     @Test
     void aFollowerThatIsStoppedOrOnlyRepliesToSrvrDoesNotCount() throws Exception {
-        try (ThreeServers servers =
-                        new ThreeServers(directory, "").withDefaultAccess().start();
+        try (ThreeServers servers = new ThreeServers(directory, "")
+                        .withDefaultAccess()
+                        .start()
+                        .awaitInSync();
                 ServerSocket lagging = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String all = servers.connectString();
             assertThat(canStop(all, servers.address(2), "--wait", 60).succeeded())
                     .isEqualTo("Yes. A quorum remains in sync: servers 1, 3.\n");
-            untilItSays(
-                    "exit 1: Cannot tell. The state of servers 2 and 3 is not known; name all servers in --server.",
-                    () -> canStop(servers.address(1), 1));
+            assertThat(cannotStop(servers.address(1), 1))
+                    .startsWith(
+                            "Cannot tell. The state of servers 2 and 3 is not known; name all servers in --server.");
 
             int leader = servers.leader();
             int gone = leader == 1 ? 2 : 1;
             servers.stop(gone);
+            servers.awaitInSync();
             assertThat(canStop(all, gone, "--json", "--wait", 60).succeeded())
                     .startsWith("{\"can_stop\":true,\"verdict\":\"yes\",\"reason\":\"A quorum remains")
                     .contains("\"server_id\":" + gone + ",\"in_sync\":[");
-            untilItSays(
-                    "exit 1: No. No quorum remains without server " + leader + ": server " + gone + " is not in sync ("
-                            + servers.address(gone) + " does not reply).",
-                    () -> canStop(all, leader));
+            assertThat(cannotStop(all, leader))
+                    .startsWith("No. No quorum remains without server " + leader + ": server " + gone
+                            + " is not in sync (" + servers.address(gone) + " does not reply).");
 
             Thread.ofVirtual().start(() -> replyOnlyToSrvr(lagging));
             String address = "127.0.0.1:" + lagging.getLocalPort();
-            assertThat(untilItSays(
-                            address + " completes no sync",
-                            () -> canStop(all.replace(servers.address(gone), address), leader)))
-                    .startsWith("exit 1: ");
+            assertThat(cannotStop(all.replace(servers.address(gone), address), leader))
+                    .contains(address + " completes no sync");
 
             servers.start();
             assertThat(canStop(all, leader, "--wait", 60).succeeded()).startsWith("Yes. ");
@@ -107,17 +103,18 @@ final class EnsembleCommandsTest {
         Path token = Files.writeString(directory.resolve("token"), "secret\n");
         try (ThreeServers servers = new ThreeServers(directory, "console.changes=true\nadmin.tokenPath=" + token + "\n")
                 .withDefaultAccess()
-                .start()) {
+                .start()
+                .awaitInSync()) {
             String all = servers.connectString();
             int port = servers.adminPort(2);
             int first = servers.leader();
             int next = first % 3 + 1;
-            untilItSays(
-                    "exit 0: Server " + first + " (" + servers.address(first) + ") is the leader.\n",
-                    () -> leader(port, "--server", all));
-            untilItSays("exit 0: Server " + first + " is the leader already.", () -> leader(port, first, "-s", all));
-            untilItSays("exit 1: The ensemble has no server 7;", () -> leader(port, 7, "-s", all));
-            untilItSays("requires its token. Give --token-file", () -> leader(port, next, "-s", all));
+            assertThat(leader(port, "--server", all).succeeded())
+                    .isEqualTo("Server " + first + " (" + servers.address(first) + ") is the leader.\n");
+            assertThat(leader(port, first, "-s", all).succeeded())
+                    .startsWith("Server " + first + " is the leader already.");
+            assertThat(leader(port, 7, "-s", all).refused()).startsWith("The ensemble has no server 7;");
+            assertThat(leader(port, next, "-s", all).refused()).contains("requires its token. Give --token-file");
             assertThat(leader(
                                     port,
                                     next,
@@ -128,10 +125,10 @@ final class EnsembleCommandsTest {
                             .refused())
                     .contains("rejects the token in ");
 
-            untilItSays(
-                    "exit 0: Server " + next + " is the leader now, in place of server " + first + ".\n",
-                    () -> leader(port, servers.address(next), "-s", all, "--token-file", token));
-            assertThat(servers.start().leader()).isEqualTo(next);
+            assertThat(leader(port, servers.address(next), "-s", all, "--token-file", token)
+                            .succeeded())
+                    .isEqualTo("Server " + next + " is the leader now, in place of server " + first + ".\n");
+            assertThat(servers.awaitInSync().leader()).isEqualTo(next);
 
             ZooKeeper client = servers.connect();
             try {
@@ -151,12 +148,13 @@ final class EnsembleCommandsTest {
             assertThat(inConsole(console, next, "x-quorate-console", "1", "authorization", "digest alice:wonder"))
                     .isEqualTo(200);
             servers.stop(6 - first - next);
+            servers.awaitInSync();
             assertThat(leader(port, 6 - first - next, "--config", config, "--auth", "alice:wonder")
                             .refused())
-                    .startsWith("Cannot change the leader: ");
-            untilItSays(
-                    "exit 0: Server " + first + " is the leader now",
-                    () -> leader(port, first, "--config", config, "--auth", "alice:wonder"));
+                    .startsWith("Cannot change the leader: server " + (6 - first - next) + " is not in sync");
+            assertThat(leader(port, first, "--config", config, "--auth", "alice:wonder")
+                            .succeeded())
+                    .startsWith("Server " + first + " is the leader now");
         }
     }
 

@@ -171,10 +171,9 @@ final class Ensemble {
     }
 
     private void notice(ObservedServer server, long nanos, List<Notice> notices) {
-        switch (server.health(nanos)) {
-            case REFUSED -> notices.add(new Notice(Tone.WARNING, "REFUSED " + server.name()));
-            case DOWN -> notices.add(new Notice(Tone.ALERT, "DOWN " + server.name()));
-            case NO_REPLY -> notices.add(new Notice(Tone.ALERT, "NO REPLY " + server.name()));
+        Health health = server.health(nanos);
+        switch (health) {
+            case REFUSED, DOWN, NO_REPLY -> notices.add(new Notice(health.tone, health.label + " " + server.name()));
             case NOT_SERVING -> {
                 RunningServer replies = server.replies(nanos);
                 if (replies == null || !ConditionQuery.reports(replies, ConditionKind.NOT_SERVING)) {

@@ -36,14 +36,22 @@ final class ObservedServer {
 
     enum Health {
         /// The first request is in flight and has not timed out.
-        ASKED,
+        ASKED("...", Tone.PLAIN),
         /// Runs, but its TLS settings and those of the command do not fit.
-        REFUSED,
-        SERVING,
+        REFUSED("REFUSED", Tone.WARNING),
+        SERVING("-", Tone.FAINT),
         /// Replies, but serves no clients: it looks for a leader or synchronises with one.
-        NOT_SERVING,
-        NO_REPLY,
-        DOWN
+        NOT_SERVING("LOOKING", Tone.WARNING),
+        NO_REPLY("NO REPLY", Tone.ALERT),
+        DOWN("DOWN", Tone.ALERT);
+
+        final String label;
+        final Tone tone;
+
+        Health(String label, Tone tone) {
+            this.label = label;
+            this.tone = tone;
+        }
     }
 
     ObservedServer(ServerAddress address) {

@@ -42,7 +42,8 @@ final class ServerRows {
         Activity activity = observed.activity(nanos);
         Cell name = Cell.of(observed.name());
         if (activity == null) {
-            return List.of(name, state(observed.health(nanos)), Cell.of(observed.reason(nanos)));
+            ObservedServer.Health health = observed.health(nanos);
+            return List.of(name, Cell.of(health.label).in(health.tone), Cell.of(observed.reason(nanos)));
         }
         Reading now = activity.to();
         RunningServer server = now.server();
@@ -64,17 +65,6 @@ final class ServerRows {
                 uptime(server),
                 Cell.of(now.zxid().toString()),
                 Cell.of(server.version().orElse("-")));
-    }
-
-    private static Cell state(ObservedServer.Health health) {
-        return switch (health) {
-            case SERVING -> Cell.UNKNOWN;
-            case ASKED -> Cell.of("...");
-            case NOT_SERVING -> Cell.of("LOOKING").in(Tone.WARNING);
-            case NO_REPLY -> Cell.of("NO REPLY").in(Tone.ALERT);
-            case REFUSED -> Cell.of("REFUSED").in(Tone.WARNING);
-            case DOWN -> Cell.of("DOWN").in(Tone.ALERT);
-        };
     }
 
     private static Cell role(RunningServer server) {

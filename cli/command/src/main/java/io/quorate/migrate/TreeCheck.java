@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Looks for znodes that crash ZooKeeper when it loads or receives them. Most of a tree need not be read: a
@@ -127,8 +126,8 @@ final class TreeCheck {
     }
 
     private boolean isMalformed(String path) throws InterruptedException {
-        return all(List.of(path), one -> client.getData(one, false)).stream()
-                .anyMatch(data -> data != null && ZooKeeperLimits.isMalformedQuota(path, data.data()));
+        var znode = answer(path, client.getData(path, false));
+        return znode != null && ZooKeeperLimits.isMalformedQuota(path, znode.data());
     }
 
     // ---- depth
@@ -140,7 +139,11 @@ final class TreeCheck {
             while (!left.isEmpty() && some.size() < IN_FLIGHT) {
                 some.add(left.pop());
             }
-            List<@Nullable Integer> counts = all(some, client::getAllChildrenNumber);
+            var calls = some.stream().map(client::getAllChildrenNumber).toList();
+            List<@Nullable Integer> counts = new ArrayList<>();
+            for (int i = 0; i < some.size(); i++) {
+                counts.add(answer(some.get(i), calls.get(i)));
+            }
             for (int i = 0; i < some.size() && found < MAX_FINDINGS; i++) {
                 String path = some.get(i);
                 Integer count = counts.get(i);
@@ -164,31 +167,23 @@ final class TreeCheck {
     // ----
 
     private List<String> below(String path) throws InterruptedException {
-        return all(List.of(path), client::getAllChildren).stream()
-                .filter(children -> children != null)
-                .flatMap(children -> children.names().stream())
-                .map(name -> ZnodePath.child(path, name))
-                .toList();
+        var children = answer(path, client.getAllChildren(path));
+        List<String> names = children == null ? List.of() : children.names();
+        return names.stream().map(name -> ZnodePath.child(path, name)).toList();
     }
 
-    /// The answers, in order; null for znodes that are gone or may not be read.
-    private <T> List<@Nullable T> all(List<String> paths, Function<String, CompletableFuture<T>> request)
-            throws InterruptedException {
-        List<CompletableFuture<T>> calls = paths.stream().map(request).toList();
-        List<@Nullable T> answers = new ArrayList<>();
-        for (int i = 0; i < calls.size(); i++) {
-            try {
-                answers.add(Client.await(calls.get(i)));
-            } catch (RequestException failure) {
-                if (failure.is(Failure.NO_AUTH)) {
-                    hidden = paths.get(i);
-                } else if (!failure.is(Failure.NO_NODE)) {
-                    throw failure;
-                }
-                answers.add(null);
+    /// Blocks for the answer to a request for `path`; null if the znode is gone or may not be read.
+    private <T> @Nullable T answer(String path, CompletableFuture<T> call) throws InterruptedException {
+        try {
+            return Client.await(call);
+        } catch (RequestException failure) {
+            if (failure.is(Failure.NO_AUTH)) {
+                hidden = path;
+            } else if (!failure.is(Failure.NO_NODE)) {
+                throw failure;
             }
+            return null;
         }
-        return answers;
     }
 
     private void warn(String what, String remedy) {

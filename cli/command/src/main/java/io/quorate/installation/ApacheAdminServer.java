@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,7 +40,7 @@ public final class ApacheAdminServer {
     }
 
     private static RunningServer withDigests(RunningServer server, List<ConfiguredServer> configurations) {
-        String page = get(server.address(), configurations, "hash").orElse("");
+        String page = get(server.address(), configurations, "hash");
         String digests = RECORD.matcher(page)
                 .results()
                 .map(found -> digest(found.group()))
@@ -58,10 +57,10 @@ public final class ApacheAdminServer {
     }
 
     /// The headers and body of the reply to a command; empty if there is none.
-    public static Optional<String> get(ServerAddress server, List<ConfiguredServer> configurations, String command) {
+    public static String get(ServerAddress server, List<ConfiguredServer> configurations, String command) {
         String port = port(server, configurations);
         if (!port.matches("\\d{1,5}")) {
-            return Optional.empty();
+            return "";
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.host(), Integer.parseInt(port)), CONNECT_MILLIS);
@@ -69,10 +68,10 @@ public final class ApacheAdminServer {
             socket.getOutputStream()
                     .write(("GET /commands/" + command + " HTTP/1.0\r\nHost: " + server.host() + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            return Optional.of(new String(socket.getInputStream().readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
+            return new String(socket.getInputStream().readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException | IllegalArgumentException ignored) {
             // The port may be disabled or restricted.
-            return Optional.empty();
+            return "";
         }
     }
 

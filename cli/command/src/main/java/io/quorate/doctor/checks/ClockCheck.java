@@ -26,8 +26,7 @@ public final class ClockCheck {
         Map<String, Duration> ahead = new TreeMap<>();
         for (RunningServer server : servers) {
             if (server.answersAtAll()) {
-                ApacheAdminServer.get(server.address(), configurations, "ruok")
-                        .flatMap(ClockCheck::date)
+                date(ApacheAdminServer.get(server.address(), configurations, "ruok"))
                         .ifPresent(there -> ahead.put(server.name(), Duration.between(Instant.now(), there)));
             }
         }

@@ -124,7 +124,7 @@ public final class LockCommand extends Subcommand {
             return connectAndRun(settings);
         } catch (RequestException e) {
             boolean needsLogin = e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH);
-            return fail(FAILED, needsLogin ? ClientConfiguration.AUTHENTICATION_ADVICE : FailureText.of(e));
+            return fail(FAILED, needsLogin ? ClientConfiguration.AUTHENTICATION_ADVICE : FailureText.forZkCli(e));
         }
     }
 

@@ -125,9 +125,8 @@ final class AclCommands {
     private static void setAclOfAll(String top, List<Acl> acl, int version, ShellSession shell)
             throws InterruptedException {
         Client client = shell.client();
-        Omissions omissions = new Omissions();
         // The children are listed before the ACL is changed, which may forbid it.
-        SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, omissions);
+        SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, shell.omissions());
         Pipeline pipeline = new Pipeline(AHEAD);
         long[] changed = {0};
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
@@ -135,7 +134,7 @@ final class AclCommands {
             changed[0]++;
             pipeline.send(() -> client.setAcl(path, acl, version), path.length(), e -> {
                 changed[0]--;
-                refused(path, e, omissions);
+                refused(path, e, shell.omissions());
             });
         }
         pipeline.finish();
@@ -143,7 +142,6 @@ final class AclCommands {
                 .done(
                         "Changed the ACL of " + Sentences.count(changed[0], "znode"),
                         json -> json.text("path", top).number("changed", changed[0]));
-        Failures.report(omissions);
     }
 
     private static void refused(String path, RequestException e, Omissions omissions) {

@@ -74,25 +74,14 @@ public final class Commands {
     /// @return its exit code
     public static int type(String line, ShellSession shell) throws InterruptedException {
         shell.history().add(line);
-        try {
-            return run(LineSplitter.split(line, shell.style()), shell);
-        } catch (CommandException e) {
-            return Failures.print(e, shell);
-        }
+        return Failures.attempt(shell, () -> perform(LineSplitter.split(line, shell.style()), shell));
     }
 
     /// Runs a command and prints the reason if it fails.
     ///
     /// @return its exit code
     public static int run(List<String> words, ShellSession shell) throws InterruptedException {
-        try {
-            perform(words, shell);
-            return ExitCode.OK;
-        } catch (CommandException e) {
-            return Failures.print(e, shell);
-        } catch (RequestException e) {
-            return Failures.print(e, shell);
-        }
+        return Failures.attempt(shell, () -> perform(words, shell));
     }
 
     /// Runs a command.

@@ -52,8 +52,7 @@ final class CopyCommands {
         try (ZnodeLocation from = ZnodeLocation.of(arguments, 0, "/", shell);
                 ZnodeLocation to = ZnodeLocation.of(arguments, 1, from.path(), shell)) {
             refuseBelowItself(from, to);
-            Omissions omissions = new Omissions();
-            Copying copying = new Copying(from, to, arguments.has("f"), omissions);
+            Copying copying = new Copying(from, to, arguments.has("f"), shell.omissions());
             copying.run();
             new Output(shell)
                     .done(
@@ -62,7 +61,6 @@ final class CopyCommands {
                                     .text("to", to.toString())
                                     .number("copied", copying.copied)
                                     .number("ephemerals", copying.ephemerals));
-            Failures.report(omissions);
         }
     }
 
@@ -153,7 +151,7 @@ final class CopyCommands {
 
     /// Every parent before its children.
     private static List<ZnodeCopy> readAll(String from, ShellSession shell) throws InterruptedException {
-        Omissions omissions = new Omissions();
+        Omissions omissions = shell.omissions();
         ZnodeReader reader = new ZnodeReader(shell.client(), from, ZnodeReader.Scope.COPIES, omissions);
         List<ZnodeCopy> copies = new ArrayList<>();
         long bytes = 0;

@@ -38,7 +38,7 @@ final class DataArgument {
             }
             return decoded(arguments, data, shell);
         } catch (IOException e) {
-            throw FileFailure.of("read", file, e);
+            throw Failures.ofFile("read", file, e);
         }
     }
 

@@ -46,7 +46,6 @@ final class DifferenceCommands {
 
     private static void compare(Arguments arguments, ShellSession shell) throws InterruptedException {
         String here = arguments.path(0);
-        Omissions omissions = new Omissions();
         boolean same = true;
         // Any other word may start with a host name.
         boolean local = arguments.word(1).startsWith("/") || arguments.word(1).startsWith(".");
@@ -56,7 +55,8 @@ final class DifferenceCommands {
         try (ZnodeLocation theirs = local
                 ? ZnodeLocation.of(arguments, 1, here, shell)
                 : ZnodeLocation.at(arguments.word(1), arguments.count() > 2 ? arguments.path(2) : here, shell)) {
-            Comparison comparison = new Comparison(new ZnodeLocation(shell.client(), null, here), theirs, omissions);
+            Comparison comparison =
+                    new Comparison(new ZnodeLocation(shell.client(), null, here), theirs, shell.omissions());
             Output output = new Output(shell);
             for (Comparison.Pair pair = comparison.next(); pair != null; pair = comparison.next()) {
                 String difference = difference(pair.left(), pair.right());
@@ -69,9 +69,8 @@ final class DifferenceCommands {
                 }
             }
         }
-        Failures.report(omissions);
-        if (!same) {
-            // Exit code 1, as diff(1) returns.
+        if (!same && shell.omissions().count() == 0) {
+            // Exit code 1, as diff(1) returns. Omissions have their own.
             throw new CommandException("");
         }
     }
@@ -104,8 +103,7 @@ final class DifferenceCommands {
                 new Output(shell).note("Nothing was changed.");
                 return;
             }
-            Omissions omissions = new Omissions();
-            Mirroring mirroring = new Mirroring(from, to, omissions);
+            Mirroring mirroring = new Mirroring(from, to, shell.omissions());
             mirroring.run();
             new Output(shell)
                     .done(
@@ -114,7 +112,6 @@ final class DifferenceCommands {
                             json -> json.number("created", mirroring.created)
                                     .number("changed", mirroring.changed)
                                     .number("deleted", mirroring.deleted));
-            Failures.report(omissions);
         }
     }
 

@@ -6,7 +6,7 @@ import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
-import io.quorate.shell.format.FailureAdvice;
+import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
@@ -78,7 +78,7 @@ final class EditCommand {
                 throw new CommandException(
                         "Another client has changed " + path + " meanwhile. Your text is in " + file + ".");
             }
-            throw new CommandException(FailureAdvice.of(e) + System.lineSeparator() + "Your text is in " + file + ".");
+            throw new CommandException(FailureText.of(e) + System.lineSeparator() + "Your text is in " + file + ".");
         }
     }
 

@@ -4,13 +4,15 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
-import io.quorate.shell.format.FailureAdvice;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /// Prints why commands fail: a message, or an object with `error`, `path` and `message` in JSON.
@@ -18,6 +20,11 @@ final class Failures {
     /// What a command does with one of several paths.
     interface PathAction {
         void run(String path) throws InterruptedException;
+    }
+
+    /// A command, or its work for one path.
+    interface Step {
+        void run() throws InterruptedException;
     }
 
     private Failures() {}
@@ -29,49 +36,53 @@ final class Failures {
         return failure;
     }
 
-    /// Ends the command with an exit code of its own if anything was left out.
-    static void report(Omissions omissions) {
-        if (omissions.count() > 0) {
-            throw new CommandException(omissions.summary(), ExitCode.INCOMPLETE);
-        }
+    static CommandException ofFile(String action, String file, IOException e) {
+        String reason = switch (e) {
+            case NoSuchFileException ignored -> "it does not exist";
+            case AccessDeniedException ignored -> "no permission";
+            default -> String.valueOf(e.getMessage());
+        };
+        return new CommandException("Cannot " + action + " " + file + ": " + reason);
     }
 
     /// Runs an action for each word. After a failure it continues with the next path.
     static void forEachPath(Arguments arguments, ShellSession shell, PathAction action) throws InterruptedException {
-        if (arguments.count() == 1) {
-            action.run(arguments.path(0));
-            return;
-        }
         int code = ExitCode.OK;
         for (int i = 0; i < arguments.count(); i++) {
-            try {
-                action.run(arguments.path(i));
-            } catch (CommandException e) {
-                code = Math.max(code, print(e, shell));
-            } catch (RequestException e) {
-                code = Math.max(code, print(e, shell));
-            }
+            int index = i;
+            code = Math.max(code, attempt(shell, () -> action.run(arguments.path(index))));
         }
         if (code != ExitCode.OK) {
             throw new CommandException("", code);
         }
     }
 
+    /// Runs a step, and prints why it fails or what it has added to {@link ShellSession#omissions}.
+    ///
     /// @return the exit code
-    static int print(CommandException e, ShellSession shell) {
-        String message = String.valueOf(e.getMessage());
-        if (!message.isEmpty()) {
-            print(name(e), e.getCause() instanceof RequestException cause ? cause.path() : null, message, shell);
+    static int attempt(ShellSession shell, Step step) throws InterruptedException {
+        Omissions omissions = shell.newOmissions();
+        try {
+            step.run();
+            if (omissions.count() > 0) {
+                throw new CommandException(omissions.summary(), ExitCode.INCOMPLETE);
+            }
+            return ExitCode.OK;
+        } catch (CommandException e) {
+            if (!e.sentence().isEmpty()) {
+                print(
+                        name(e),
+                        e.getCause() instanceof RequestException cause ? cause.path() : null,
+                        e.sentence(),
+                        shell);
+            }
+            return e.exitCode();
+        } catch (RequestException e) {
+            Failure failure = e.failure();
+            String message = shell.isZkCli() ? FailureText.forZkCli(e) : FailureText.of(e);
+            print(failure == null ? "ERROR_" + e.code() : failure.name(), e.path(), message, shell);
+            return ExitCode.FAILED;
         }
-        return e.exitCode();
-    }
-
-    /// @return the exit code
-    static int print(RequestException e, ShellSession shell) {
-        Failure failure = e.failure();
-        String message = shell.isZkCli() ? FailureText.of(e) : FailureAdvice.of(e);
-        print(failure == null ? "ERROR_" + e.code() : failure.name(), e.path(), message, shell);
-        return ExitCode.FAILED;
     }
 
     private static String name(CommandException e) {

@@ -9,7 +9,6 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
-import io.quorate.subtree.Omissions;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodeReader;
 import java.io.IOException;
@@ -41,17 +40,16 @@ final class FileCommands {
     private static void export(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
         String file = arguments.wordOrNull(1);
-        Omissions omissions = new Omissions();
         Exported exported;
         try {
             if (file == null) {
-                exported = write(path, standardOutput(shell), shell, omissions);
+                exported = write(path, standardOutput(shell), shell);
                 shell.out().println();
             } else {
-                exported = writeFile(path, Path.of(file), shell, omissions);
+                exported = writeFile(path, Path.of(file), shell);
             }
         } catch (IOException e) {
-            throw FileFailure.of("write", String.valueOf(file), e);
+            throw Failures.ofFile("write", String.valueOf(file), e);
         }
         Output output = new Output(shell);
         String text =
@@ -65,7 +63,6 @@ final class FileCommands {
                             .number("exported", exported.znodes())
                             .number("ephemerals", exported.ephemerals()));
         }
-        Failures.report(omissions);
     }
 
     private static JsonGenerator standardOutput(ShellSession shell) throws IOException {
@@ -80,7 +77,7 @@ final class FileCommands {
     private record Exported(long znodes, long ephemerals) {}
 
     /// An existing file is replaced only by a complete one.
-    private static Exported writeFile(String path, Path file, ShellSession shell, Omissions omissions)
+    private static Exported writeFile(String path, Path file, ShellSession shell)
             throws IOException, InterruptedException {
         boolean replaces = !Files.exists(file) || Files.isRegularFile(file);
         Path part = replaces ? file.resolveSibling(file.getFileName() + ".part") : file;
@@ -88,7 +85,7 @@ final class FileCommands {
         try (OutputStream out = Files.newOutputStream(part)) {
             JsonGenerator generator =
                     ExportFormat.ofName(file.toString()).factory().createGenerator(out);
-            exported = write(path, generator.useDefaultPrettyPrinter(), shell, omissions);
+            exported = write(path, generator.useDefaultPrettyPrinter(), shell);
         } catch (IOException | InterruptedException | RuntimeException e) {
             if (replaces) {
                 Files.deleteIfExists(part);
@@ -101,12 +98,12 @@ final class FileCommands {
         return exported;
     }
 
-    private static Exported write(String path, JsonGenerator out, ShellSession shell, Omissions omissions)
+    private static Exported write(String path, JsonGenerator out, ShellSession shell)
             throws IOException, InterruptedException {
         long znodes = 0;
         long ephemerals = 0;
         try (ExportWriter writer = new ExportWriter(out, path)) {
-            ZnodeReader reader = new ZnodeReader(shell.client(), path, ZnodeReader.Scope.COPIES, omissions);
+            ZnodeReader reader = new ZnodeReader(shell.client(), path, ZnodeReader.Scope.COPIES, shell.omissions());
             for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
                 if (znode.isEphemeral()) {
                     ephemerals++;

@@ -48,7 +48,7 @@ final class FileImport {
                 run.fromPipe(file);
             }
         } catch (IOException e) {
-            throw FileFailure.of("read", arguments.word(0), e);
+            throw Failures.ofFile("read", arguments.word(0), e);
         }
     }
 

@@ -11,7 +11,6 @@ import io.quorate.shell.format.TimeText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeWalk;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -90,10 +89,9 @@ final class ListCommands {
     }
 
     private static void listAll(String top, Arguments arguments, ShellSession shell) throws InterruptedException {
-        Omissions omissions = new Omissions();
         SubtreeWalk walk = arguments.has("l")
-                ? new SubtreeWalk(shell.client(), top, SubtreeWalk.ALL, omissions)
-                : walkForListing(shell, top, SubtreeWalk.ALL, omissions);
+                ? new SubtreeWalk(shell.client(), top, SubtreeWalk.ALL, shell.omissions())
+                : walkForListing(shell, top, SubtreeWalk.ALL);
         Output output = new Output(shell);
         if (arguments.has("l") && !shell.printsJson()) {
             output.line(ROW.formatted("children", "bytes", "changed", "owner", "path"));
@@ -106,12 +104,10 @@ final class ListCommands {
                 output.path(path);
             }
         }
-        Failures.report(omissions);
     }
 
     private static void listStats(String top, Arguments arguments, ShellSession shell) throws InterruptedException {
-        Omissions omissions = new Omissions();
-        SubtreeWalk walk = new SubtreeWalk(shell.client(), top, 1, omissions);
+        SubtreeWalk walk = new SubtreeWalk(shell.client(), top, 1, shell.omissions());
         if (!shell.printsJson()) {
             new Output(shell).line(ROW.formatted("children", "bytes", "changed", "owner", "name"));
         }
@@ -131,7 +127,6 @@ final class ListCommands {
         if (ranking.dropped() > 0) {
             new Output(shell).note("and %,d more".formatted(ranking.dropped()));
         }
-        Failures.report(omissions);
     }
 
     private static Comparator<SubtreeWalk.Found> order(Arguments arguments) {
@@ -164,10 +159,9 @@ final class ListCommands {
     /// A walk for a command that prints every path. The top is printed even if it may not be read.
     ///
     /// @throws RequestException if there is no znode `top`, or after printing it if it may not be read
-    static SubtreeWalk walkForListing(ShellSession shell, String top, int deepest, Omissions omissions)
-            throws InterruptedException {
+    static SubtreeWalk walkForListing(ShellSession shell, String top, int deepest) throws InterruptedException {
         try {
-            return new SubtreeWalk(shell.client(), top, deepest, omissions);
+            return new SubtreeWalk(shell.client(), top, deepest, shell.omissions());
         } catch (RequestException e) {
             if (e.is(Failure.NO_AUTH)) {
                 new Output(shell).path(top);

@@ -10,7 +10,6 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.subtree.Omissions;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodeReader;
 import java.nio.charset.StandardCharsets;
@@ -85,12 +84,10 @@ final class ReadCommands {
 
     private static void getAll(String top, Arguments arguments, ShellSession shell) throws InterruptedException {
         Client client = shell.client();
-        Omissions omissions = new Omissions();
-        ZnodeReader reader = new ZnodeReader(client, top, ZnodeReader.Scope.DATA, omissions);
+        ZnodeReader reader = new ZnodeReader(client, top, ZnodeReader.Scope.DATA, shell.omissions());
         for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
             show(znode.path(), znode.data(), znode.stat(), arguments, true, shell);
         }
-        Failures.report(omissions);
     }
 
     private static byte[] bytes(Response.Data found) {

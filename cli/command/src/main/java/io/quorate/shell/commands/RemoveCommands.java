@@ -11,7 +11,6 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.MultiPipeline;
-import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeDeletion;
 import io.quorate.subtree.SubtreeWalk;
 import java.util.List;
@@ -137,7 +136,7 @@ final class RemoveCommands {
             multis.finish();
         } catch (RequestException e) {
             throw new CommandException(
-                    "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.of(e));
+                    "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.forZkCli(e));
         } finally {
             client.awaitEvents();
         }
@@ -145,12 +144,10 @@ final class RemoveCommands {
 
     private static void removeAll(String path, int batch, ShellSession shell) throws InterruptedException {
         refuseRoot(path);
-        Omissions omissions = new Omissions();
-        long deleted = SubtreeDeletion.delete(shell.client(), path, batch, omissions);
+        long deleted = SubtreeDeletion.delete(shell.client(), path, batch, shell.omissions());
         new Output(shell)
                 .done(
                         "Deleted " + Sentences.count(deleted, "znode"),
                         json -> json.text("path", path).number("deleted", deleted));
-        Failures.report(omissions);
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.command.Sentences;
 import io.quorate.model.Acl;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.shell.format.FailureAdvice;
+import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
@@ -62,7 +62,7 @@ final class TransactionCommand {
             results = shell.await(shell.client().multi(requests));
         } catch (RequestException e) {
             throw Failures.explained(
-                    "Nothing was changed. " + failedOperation(lines, requests, e) + FailureAdvice.of(e), e);
+                    "Nothing was changed. " + failedOperation(lines, requests, e) + FailureText.of(e), e);
         }
         List<String> created = new ArrayList<>();
         for (Response.Result result : results) {

@@ -8,7 +8,6 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeWalk;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodeReader;
@@ -54,8 +53,7 @@ final class TreeCommands {
     private static void tree(Arguments arguments, ShellSession shell) throws InterruptedException {
         String depth = arguments.value("d");
         int levels = depth == null ? SubtreeWalk.ALL : Arguments.number(depth, "-d argument must be an int value");
-        Omissions omissions = new Omissions();
-        SubtreeWalk walk = ListCommands.walkForListing(shell, arguments.path(0), levels, omissions);
+        SubtreeWalk walk = ListCommands.walkForListing(shell, arguments.path(0), levels);
         Output output = new Output(shell);
         // The tree lines to the left of a name: four characters for each level.
         StringBuilder indent = new StringBuilder();
@@ -69,7 +67,6 @@ final class TreeCommands {
             output.line(indent + (found.last() ? "└── " : "├── ") + ZnodePath.name(path));
             indent.append(found.last() ? "    " : "│   ");
         }
-        Failures.report(omissions);
     }
 
     /// The size of a subtree.
@@ -95,8 +92,7 @@ final class TreeCommands {
     }
 
     private static void du(Arguments arguments, ShellSession shell) throws InterruptedException {
-        Omissions omissions = new Omissions();
-        SubtreeWalk walk = new SubtreeWalk(shell.client(), arguments.path(0), SubtreeWalk.ALL, omissions);
+        SubtreeWalk walk = new SubtreeWalk(shell.client(), arguments.path(0), SubtreeWalk.ALL, shell.omissions());
         Usage all = new Usage(arguments.path(0));
         Ranking<Usage> children = new Ranking<>(Comparator.comparingLong(child -> -child.bytes));
         Usage child = null;
@@ -124,13 +120,11 @@ final class TreeCommands {
             output.note("and %,d smaller children".formatted(children.dropped()));
         }
         all.print(output);
-        Failures.report(omissions);
     }
 
     private static void find(Arguments arguments, ShellSession shell) throws InterruptedException {
         Pattern wanted = pattern(arguments.has("E") ? arguments.word(1) : wildcards(arguments.word(1)), arguments);
-        Omissions omissions = new Omissions();
-        SubtreeWalk walk = new SubtreeWalk(shell.client(), arguments.path(0), SubtreeWalk.ALL, omissions);
+        SubtreeWalk walk = new SubtreeWalk(shell.client(), arguments.path(0), SubtreeWalk.ALL, shell.omissions());
         Output output = new Output(shell);
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             String path = found.path();
@@ -138,7 +132,6 @@ final class TreeCommands {
                 output.path(path);
             }
         }
-        Failures.report(omissions);
     }
 
     private static String wildcards(String name) {
@@ -164,8 +157,8 @@ final class TreeCommands {
 
     private static void grep(Arguments arguments, ShellSession shell) throws InterruptedException {
         Pattern wanted = pattern(arguments.has("E") ? arguments.word(0) : Pattern.quote(arguments.word(0)), arguments);
-        Omissions omissions = new Omissions();
-        ZnodeReader reader = new ZnodeReader(shell.client(), arguments.path(1), ZnodeReader.Scope.DATA, omissions);
+        ZnodeReader reader =
+                new ZnodeReader(shell.client(), arguments.path(1), ZnodeReader.Scope.DATA, shell.omissions());
         Output output = new Output(shell);
         for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
             String path = znode.path();
@@ -176,7 +169,6 @@ final class TreeCommands {
                             path + ": " + shortened(line),
                             json -> json.text("path", path).text("line", line)));
         }
-        Failures.report(omissions);
     }
 
     private static String shortened(String line) {

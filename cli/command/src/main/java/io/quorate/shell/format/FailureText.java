@@ -4,11 +4,12 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.ClientConfiguration;
 
-/// The error messages of the shell. Scripts match them, including the blanks before colons.
+/// The error messages for failed requests.
 public final class FailureText {
     private FailureText() {}
 
-    public static String of(RequestException e) {
+    /// As ZooKeeper's command line has them. Scripts match them, including the blanks before colons.
+    public static String forZkCli(RequestException e) {
         String message = String.valueOf(e.getMessage());
         Failure failure = e.failure();
         if (failure == null) {
@@ -32,22 +33,58 @@ public final class FailureText {
             case NEW_CONFIG_NO_QUORUM ->
                 "No quorum of the new configuration is connected and up to date with the leader; start its servers"
                         + " and try again.";
+            default -> message;
+        };
+    }
+
+    /// For `quorate shell`: what happened, to which znode, and what to do.
+    public static String of(RequestException e) {
+        Failure failure = e.failure();
+        if (failure == null) {
+            return String.valueOf(e.getMessage());
+        }
+        String path = e.path() == null ? "the request" : e.path();
+        String detail = e.detail() == null ? "" : " (" + e.detail() + ")";
+        return switch (failure) {
+            case NO_NODE -> "There is no znode " + path + ".";
+            case NODE_EXISTS -> path + " exists already. `set` changes its data.";
+            case NOT_EMPTY -> path + " has children. `rm -r` deletes them too.";
+            case NO_CHILDREN_FOR_EPHEMERALS -> "The parent of " + path + " is ephemeral and cannot have children.";
+            case NO_AUTH ->
+                "No permission for " + path
+                        + ". `getAcl` shows who has it; log in with `addauth digest USER:PASSWORD`.";
+            case BAD_VERSION -> path + " has another version. `stat` shows the current one.";
+            case NOT_READ_ONLY -> "The server is read-only, as it has no quorum. Nothing was changed.";
+            case INVALID_ACL ->
+                "The server rejects the ACL for " + path
+                        + ". An example: world:anyone:cdrwa. The scheme auth needs a login: `addauth digest USER:PASSWORD`.";
+            case BAD_ARGUMENTS ->
+                e.detail() == null
+                        ? "The server rejects the arguments for " + path + "."
+                        : "The server rejects the arguments for " + path + detail
+                                + ". `quorate doctor --server HOST:PORT` tells whether they are, and which server sets it.";
+            case QUOTA_EXCEEDED -> "This would exceed the quota for " + path + ". `listquota` shows it.";
+            case UNIMPLEMENTED -> "The server does not support this request, or does not allow it.";
+            case CONNECTION_LOSS ->
+                "The connection was lost before the server replied" + detail
+                        + ". If this was a change, check whether it was applied.";
+            case REQUEST_TIMEOUT -> "No reply in time" + detail + ".";
+            case SESSION_EXPIRED -> "The session has ended" + detail + ". The next command opens a new one.";
+            case SESSION_CLOSED_REQUIRE_AUTH -> ClientConfiguration.AUTHENTICATION_ADVICE;
+            case AUTH_FAILED ->
+                "The server rejects the credentials and has closed the session. `connect` opens a new one.";
+            case RECONFIG_DISABLED -> "The servers do not allow this. Set reconfigEnabled=true in their configuration.";
+            case NO_WATCHER -> "There is no such watch on " + path + ".";
+            case THROTTLED_OP -> "The server is overloaded and has rejected the request. Try again later.";
+            case RECONFIG_IN_PROGRESS, NEW_CONFIG_NO_QUORUM -> forZkCli(e);
             case SYSTEM_ERROR,
                     RUNTIME_INCONSISTENCY,
                     DATA_INCONSISTENCY,
-                    CONNECTION_LOSS,
                     MARSHALLING_ERROR,
-                    UNIMPLEMENTED,
                     OPERATION_TIMEOUT,
-                    SESSION_EXPIRED,
                     INVALID_CALLBACK,
-                    AUTH_FAILED,
                     SESSION_MOVED,
-                    EPHEMERAL_ON_LOCAL_SESSION,
-                    NO_WATCHER,
-                    REQUEST_TIMEOUT,
-                    RECONFIG_DISABLED,
-                    THROTTLED_OP -> message;
+                    EPHEMERAL_ON_LOCAL_SESSION -> String.valueOf(e.getMessage());
         };
     }
 }

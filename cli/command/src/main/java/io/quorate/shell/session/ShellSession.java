@@ -12,6 +12,7 @@ import io.quorate.command.Credentials;
 import io.quorate.command.PrintableText;
 import io.quorate.probe.Probe;
 import io.quorate.shell.format.JsonLine;
+import io.quorate.subtree.Omissions;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ public final class ShellSession implements AutoCloseable {
     private boolean json;
     private boolean raw;
     private String currentZnode = "/";
+    private Omissions omissions = new Omissions();
     private volatile boolean terminal;
     private @Nullable UnaryOperator<@Nullable String> questions;
 
@@ -102,6 +104,17 @@ public final class ShellSession implements AutoCloseable {
 
     public CommandHistory history() {
         return history;
+    }
+
+    /// Receives what the running command leaves out of a subtree. They are reported when it ends.
+    public Omissions omissions() {
+        return omissions;
+    }
+
+    /// Begins the omissions of the next command.
+    public Omissions newOmissions() {
+        omissions = new Omissions();
+        return omissions;
     }
 
     /// To which paths are relative; null if only absolute paths are valid, as in `zkCli.sh`.

@@ -6,6 +6,12 @@ import java.util.List;
 
 /// Splits a line of input into words. A word in single or double quotes may contain blanks.
 public final class LineSplitter {
+    /// @param start the index of its first character, or of its quote
+    /// @param end the index after its last character, or after its closing quote
+    /// @param quote 0 if it has none
+    /// @param open whether the closing quote is missing
+    public record Word(String text, int start, int end, char quote, boolean open) {}
+
     private LineSplitter() {}
 
     /// As in a POSIX shell, `\"` and `\\` are escapes in double quotes, and other backslashes are data. `zkCli.sh`
@@ -14,46 +20,47 @@ public final class LineSplitter {
     /// @throws CommandException if a quote is not closed, or (not in `zkCli.sh`) is not followed by a blank
     public static List<String> split(String line, ShellStyle style) {
         boolean own = style == ShellStyle.QUORATE;
-        List<String> words = new ArrayList<>();
+        List<Word> words = words(line, own);
+        for (Word word : words) {
+            if (word.open()) {
+                throw new CommandException("Quote without an end: " + line.substring(word.start()));
+            }
+            if (own && word.end() < line.length() && !Character.isWhitespace(line.charAt(word.end()))) {
+                throw new CommandException("No blank after the end of a quote: " + line.substring(word.start())
+                        + " (for data with a quote, use the other kind of quotes)");
+            }
+        }
+        return words.stream().map(Word::text).toList();
+    }
+
+    /// The words of a line that may be incomplete.
+    public static List<Word> words(String line, boolean hasEscapes) {
+        List<Word> words = new ArrayList<>();
         int at = 0;
         while (at < line.length()) {
-            char c = line.charAt(at);
-            if (Character.isWhitespace(c)) {
+            if (Character.isWhitespace(line.charAt(at))) {
                 at++;
-                continue;
+            } else {
+                words.add(wordAt(line, at, hasEscapes));
+                at = words.getLast().end();
             }
-            boolean quoted = c == '"' || c == '\'';
-            StringBuilder word = new StringBuilder();
-            int next = quoted ? at + 1 : at;
-            while (next < line.length() && !isEnd(line.charAt(next), quoted, c)) {
-                boolean escapes = own && c == '"' && line.charAt(next) == '\\' && next + 1 < line.length();
-                if (escapes && (line.charAt(next + 1) == '"' || line.charAt(next + 1) == '\\')) {
-                    next++;
-                }
-                word.append(line.charAt(next));
-                next++;
-            }
-            if (quoted) {
-                checkEnd(line, at, next, own);
-                next++;
-            }
-            words.add(word.toString());
-            at = next;
         }
         return words;
     }
 
-    private static boolean isEnd(char c, boolean quoted, char quote) {
-        return quoted ? c == quote : Character.isWhitespace(c);
-    }
-
-    private static void checkEnd(String line, int start, int end, boolean needsBlank) {
-        if (end == line.length()) {
-            throw new CommandException("Quote without an end: " + line.substring(start));
+    private static Word wordAt(String line, int start, boolean hasEscapes) {
+        char first = line.charAt(start);
+        char quote = first == '"' || first == '\'' ? first : 0;
+        StringBuilder text = new StringBuilder();
+        for (int at = quote == 0 ? start : start + 1; at < line.length(); at++) {
+            if (quote == 0 ? Character.isWhitespace(line.charAt(at)) : line.charAt(at) == quote) {
+                return new Word(text.toString(), start, quote == 0 ? at : at + 1, quote, false);
+            }
+            if (hasEscapes && quote == '"' && (line.startsWith("\\\"", at) || line.startsWith("\\\\", at))) {
+                at++;
+            }
+            text.append(line.charAt(at));
         }
-        if (needsBlank && end + 1 < line.length() && !Character.isWhitespace(line.charAt(end + 1))) {
-            throw new CommandException("No blank after the end of a quote: " + line.substring(start)
-                    + " (for data with a quote, use the other kind of quotes)");
-        }
+        return new Word(text.toString(), start, line.length(), quote, quote != 0);
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.shell;
 
+import io.quorate.command.TerminalWriter;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Supplier;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -16,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Lines typed at a terminal, with editing, completion and history. Only this class and those that it uses need JLine,
 /// so it is loaded only for interactive use.
-final class EditedLines implements LineSource {
+final class EditedLines implements PromptLoop.Lines, AutoCloseable {
     private final Terminal terminal;
     private final LineReader reader;
+    private final PromptText prompt;
     private final boolean leavesOnInterrupt;
     private volatile boolean asking;
 
-    /// @param prompt shows the state of the session, so it is printed anew after each event; null if it does not change
-    ///     while a line is typed
-    EditedLines(ShellSession shell, @Nullable Supplier<String> prompt) throws IOException {
+    /// From now on, the events and the questions of `shell` go to the terminal.
+    EditedLines(ShellSession shell) throws IOException {
+        prompt = new PromptText(shell, TerminalWriter.wantsColours());
         // Otherwise JLine asks the terminal how wide it shows emoji, and over a slow connection the answer arrives as
         // typed text.
         terminal = TerminalBuilder.builder().system(true).graphemeCluster(false).build();
@@ -45,23 +46,29 @@ final class EditedLines implements LineSource {
         }
         reader = builder.build();
         shell.printEventsWith(line -> {
-            if (prompt != null && !asking && reader instanceof LineReaderImpl typed) {
-                typed.setPrompt(prompt.get());
+            // The prompt of `quorate shell` shows the state of the session, so it is printed anew.
+            if (!shell.isZkCli() && !asking && reader instanceof LineReaderImpl typed) {
+                typed.setPrompt(prompt.text());
             }
             reader.printAbove(line);
         });
+        shell.useTerminal(this::answer);
         // For Ctrl-C during a command; the reader has its own handler while a line is typed.
         Thread typing = Thread.currentThread();
         terminal.handle(Terminal.Signal.INT, ignored -> typing.interrupt());
     }
 
     @Override
-    public @Nullable String next(String prompt) {
+    public @Nullable String next() {
+        return read(prompt.text());
+    }
+
+    private @Nullable String read(String text) {
         while (true) {
             try {
                 // Ctrl-C may have come when the command had just ended.
                 Thread.interrupted();
-                return reader.readLine(prompt);
+                return reader.readLine(text);
             } catch (UserInterruptException e) {
                 // Ctrl-C discards the line.
                 if (e.getPartialLine().isBlank()) {
@@ -77,12 +84,11 @@ final class EditedLines implements LineSource {
     }
 
     /// Answers are not part of the history.
-    @Override
-    public @Nullable String answer(String question) {
+    private @Nullable String answer(String question) {
         asking = true;
         reader.setVariable(LineReader.DISABLE_HISTORY, true);
         try {
-            return next(question);
+            return read(question);
         } finally {
             asking = false;
             reader.setVariable(LineReader.DISABLE_HISTORY, false);

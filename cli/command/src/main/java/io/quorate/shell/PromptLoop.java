@@ -3,19 +3,32 @@ package io.quorate.shell;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
+import java.io.BufferedReader;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /// The interactive shell: prints a prompt, reads a line and runs its command, until `quit` or the end of the input.
-///
-/// @param colours whether the prompt has colours
-record PromptLoop(ShellSession shell, LineSource lines, boolean colours) {
+record PromptLoop(ShellSession shell, Lines lines) {
+    interface Lines {
+        /// Prints the prompt and reads a line; null at the end of the input.
+        @Nullable
+        String next() throws IOException;
+    }
+
+    /// For a pipe or a file. `zkCli.sh` prints the prompt there as well, as scripts split the output at it.
+    static PromptLoop reading(BufferedReader in, ShellSession shell) {
+        return new PromptLoop(shell, () -> {
+            shell.out().print(shell.isZkCli() ? new PromptText(shell, false).text() : "");
+            shell.out().flush();
+            return in.readLine();
+        });
+    }
 
     /// @return the exit code of the last command before `quit`
     int run() throws IOException {
         int last = ExitCode.OK;
         while (!shell.hasQuit()) {
-            boolean prompts = shell.isZkCli() || !(lines instanceof PlainLines);
-            String line = lines.next(prompts ? new PromptText(shell, colours).text() : "");
+            String line = lines.next();
             if (line == null) {
                 break;
             }

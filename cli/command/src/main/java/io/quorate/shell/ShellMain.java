@@ -7,7 +7,6 @@ import io.quorate.client.ConnectionState;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
-import io.quorate.command.TerminalWriter;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.ShellOptions.Option;
 import io.quorate.shell.commands.Commands;
@@ -130,15 +129,13 @@ public final class ShellMain {
             return Commands.run(options.command(), shell);
         }
         if (TerminalOutput.console() == null) {
-            return new PromptLoop(shell, plainLines(), false).run();
+            return readStandardInput();
         }
         shell.out().println("Quorate " + SessionCommands.ownVersion() + ". `help` lists the commands, Ctrl-D leaves.");
         shell.begin();
         explainRefusals();
-        boolean colours = TerminalWriter.wantsColours();
-        try (LineSource lines = new EditedLines(shell, new PromptText(shell, colours)::text)) {
-            shell.useTerminal(lines::answer);
-            return new PromptLoop(shell, lines, colours).run();
+        try (EditedLines lines = new EditedLines(shell)) {
+            return new PromptLoop(shell, lines).run();
         }
     }
 
@@ -177,19 +174,16 @@ public final class ShellMain {
         boolean terminal = TerminalOutput.console() != null;
         shell.out().println("Welcome to ZooKeeper!");
         shell.out().println("JLine support is " + (terminal ? "enabled" : "disabled"));
-        try (LineSource lines = terminal ? new EditedLines(shell, null) : plainLines()) {
-            if (terminal) {
-                shell.useTerminal(lines::answer);
-            }
+        try (EditedLines lines = terminal ? new EditedLines(shell) : null) {
             greet();
             explainRefusals();
-            return new PromptLoop(shell, lines, terminal && TerminalWriter.wantsColours()).run();
+            return lines == null ? readStandardInput() : new PromptLoop(shell, lines).run();
         }
     }
 
-    private LineSource plainLines() {
-        return new PlainLines(
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), shell.out());
+    private int readStandardInput() throws IOException {
+        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        return PromptLoop.reading(in, shell).run();
     }
 
     /// Waits briefly for the connection, and prints the servers that do not reply.

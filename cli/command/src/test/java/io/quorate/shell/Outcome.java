@@ -35,8 +35,8 @@ record Outcome(String out, String err, int exitCode) {
     static Outcome ofLines(String lines, Shell<ShellSession> opener) throws IOException, InterruptedException {
         return capture((out, err) -> {
             try (ShellSession shell = opener.start(out, err)) {
-                LineSource source = new PlainLines(new BufferedReader(new StringReader(lines)), out);
-                return new PromptLoop(shell, source, false).run();
+                return PromptLoop.reading(new BufferedReader(new StringReader(lines)), shell)
+                        .run();
             }
         });
     }

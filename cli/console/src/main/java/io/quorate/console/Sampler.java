@@ -1,7 +1,9 @@
 package io.quorate.console;
 
+import io.quorate.admin.Fields;
 import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.admin.conditions.DiskSpace;
+import io.quorate.console.TrafficMeter.Traffic;
 import io.quorate.metrics.Distribution;
 import io.quorate.model.OpCode;
 import io.quorate.replica.MemoryUse;
@@ -53,7 +55,7 @@ final class Sampler implements AutoCloseable {
             while (true) {
                 TimeUnit.MILLISECONDS.sleep(intervalMillis(previousMillis));
                 try {
-                    samples.add(take());
+                    take();
                 } catch (RuntimeException e) { // the server works without its charts
                     LOG.warn("Cannot take a sample for the console's charts", e);
                 }
@@ -63,7 +65,8 @@ final class Sampler implements AutoCloseable {
         }
     }
 
-    private Sample take() {
+    /// The state of this server at this moment, and its traffic since the previous sample.
+    private void take() {
         long now = stats.uptimeMillis();
         long millis = now - previousMillis;
         Status before = previous;
@@ -71,25 +74,36 @@ final class Sampler implements AutoCloseable {
         previousMillis = now;
         previous = status;
         Map<OpCode, Distribution> latencies = stats.latencies();
+        Traffic read = reads.next(latencies, millis);
+        Traffic written = writes.next(latencies, millis);
         Status.Counts counts = status.counts();
-        return new Sample(
-                now,
-                status.serving() && !stats.diskCondition().isStalled(),
-                status.epoch(),
-                reads.next(latencies, millis),
-                writes.next(latencies, millis),
-                before == null ? null : txnsPerSecond(before, status, millis),
-                counts.znodes(),
-                counts.ephemerals(),
-                counts.sessions() + counts.localSessions(),
-                counts.connections(),
-                memory(status),
-                disk(stats.diskCondition()));
+        MemoryUse memory = status.memory();
+        Runtime jvm = Runtime.getRuntime();
+        DiskCondition disk = stats.diskCondition();
+        Fields sample = new Fields()
+                .with("uptime_millis", now)
+                .with("serving", status.serving() && !disk.isStalled())
+                .with("epoch", status.epoch())
+                .with("reads_per_second", read.perSecond())
+                .with("writes_per_second", written.perSecond())
+                .with("txns_per_second", before == null ? null : txnsPerSecond(before, status, millis))
+                .with("read_p99_micros", read.p99Micros())
+                .with("write_p99_micros", written.p99Micros())
+                .with("znodes", counts.znodes())
+                .with("ephemerals", counts.ephemerals())
+                .with("sessions", counts.sessions() + counts.localSessions())
+                .with("connections", counts.connections())
+                // Including garbage.
+                .with("heap_bytes", jvm.totalMemory() - jvm.freeMemory())
+                .with("data_bytes", memory.usedBytes())
+                .with("limit_bytes", memory.limitBytes() == 0 ? null : memory.limitBytes());
+        samples.add(now, withDiskSpace(sample, disk));
     }
 
+    /// The writes of the whole ensemble; null if this server has not followed them all the time.
     private static @Nullable Double txnsPerSecond(Status before, Status now, long millis) {
         boolean isComparable = before.serving() && now.serving() && before.epoch() == now.epoch();
-        return isComparable ? Sample.rate(txnsOfEpoch(now) - txnsOfEpoch(before), millis) : null;
+        return isComparable ? TrafficMeter.rate(txnsOfEpoch(now) - txnsOfEpoch(before), millis) : null;
     }
 
     /// Until the first txn of an epoch, the last zxid is of an earlier one.
@@ -97,20 +111,17 @@ final class Sampler implements AutoCloseable {
         return status.zxid().epoch() < status.epoch() ? 0 : status.zxid().counter();
     }
 
-    private static Sample.Memory memory(Status status) {
-        Runtime jvm = Runtime.getRuntime();
-        MemoryUse use = status.memory();
-        return new Sample.Memory(
-                jvm.totalMemory() - jvm.freeMemory(), use.usedBytes(), use.limitBytes() == 0 ? null : use.limitBytes());
-    }
-
-    private static Sample.Disk disk(DiskCondition condition) {
+    /// The values are null before the first measurement, and while the disk is stalled.
+    private static Fields withDiskSpace(Fields sample, DiskCondition condition) {
         DiskSpace log = condition.logSpace();
         DiskSpace snapshots = condition.dataSpace();
-        if (log == null || snapshots == null || condition.isStalled()) {
-            return Sample.Disk.UNKNOWN;
+        if (snapshots == null || log == null || condition.isStalled()) {
+            log = null;
+            snapshots = null;
         }
-        return new Sample.Disk(log.freeBytes(), snapshots.freeBytes(), log.lowBelowBytes());
+        return sample.with("free_log_bytes", log == null ? null : log.freeBytes())
+                .with("free_snapshot_bytes", snapshots == null ? null : snapshots.freeBytes())
+                .with("low_disk_bytes", log == null ? null : log.lowBelowBytes());
     }
 
     @Override

@@ -23,7 +23,7 @@ final class SamplesPage implements AutoCloseable {
 
     /// With the parameter `after`, an uptime in milliseconds, only the later samples.
     Fields answer(WebRequest request) throws HttpErrorException {
-        List<Sample> wanted =
+        List<Fields> wanted =
                 samples.after(Numbers.parseLong("after", request.parameters().getOrDefault("after", "-1")));
         DiskSpace log = stats.diskCondition().logSpace();
         DiskSpace snapshots = stats.diskCondition().dataSpace();
@@ -37,7 +37,7 @@ final class SamplesPage implements AutoCloseable {
                 .with(
                         "separate_log_directory",
                         log != null && snapshots != null && !log.directory().equals(snapshots.directory()))
-                .with("samples", wanted.stream().map(Sample::fields).toList());
+                .with("samples", wanted);
     }
 
     @Override

@@ -4,10 +4,16 @@ import io.quorate.metrics.Distribution;
 import io.quorate.model.OpCode;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Turns the latency histograms, which cover the whole uptime, into the traffic between two samples. Pings count
 /// as neither reads nor writes.
 final class TrafficMeter {
+    /// Requests of this server's clients.
+    ///
+    /// @param p99Micros null without a request
+    record Traffic(double perSecond, @Nullable Long p99Micros) {}
+
     private final Predicate<OpCode> counted;
     private Distribution.Baseline before = Distribution.EMPTY.baseline();
 
@@ -26,13 +32,18 @@ final class TrafficMeter {
     }
 
     /// @param millis the time since the previous call
-    Sample.Traffic next(Map<OpCode, Distribution> latencies, long millis) {
+    Traffic next(Map<OpCode, Distribution> latencies, long millis) {
         Distribution all = Distribution.of(latencies.entrySet().stream()
                 .filter(entry -> counted.test(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .toList());
         Distribution added = all.since(before);
         before = all.baseline();
-        return Sample.Traffic.of(added, millis);
+        return new Traffic(rate(added.count(), millis), added.count() == 0 ? null : added.quantile(0.99));
+    }
+
+    /// Per second, with two decimals.
+    static double rate(long count, long millis) {
+        return Math.round(count * 100_000.0 / Math.max(1, millis)) / 100.0;
     }
 }

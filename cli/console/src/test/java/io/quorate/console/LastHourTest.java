@@ -2,6 +2,7 @@ package io.quorate.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.Fields;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,8 +14,8 @@ final class LastHourTest {
         long uptime = 0;
         while (uptime < 3 * LastHour.SPAN_MILLIS) {
             uptime += Sampler.intervalMillis(uptime);
-            samples.add(at(uptime));
-            long oldest = samples.after(-1).getFirst().uptimeMillis();
+            add(uptime);
+            long oldest = uptimesAfter(-1).getFirst();
             long hourAgo = Math.max(0, uptime - LastHour.SPAN_MILLIS);
             assertThat(oldest).isBetween(hourAgo, hourAgo + Sampler.intervalMillis(hourAgo));
         }
@@ -23,32 +24,32 @@ final class LastHourTest {
     @Test
     void holdsALimitedNumberOfSamples() {
         for (int uptime = 1; uptime <= LastHour.MAX_SAMPLES + 5; uptime++) {
-            samples.add(at(uptime));
+            add(uptime);
         }
-        assertThat(samples.after(-1)).hasSize(LastHour.MAX_SAMPLES).startsWith(at(6));
+        assertThat(uptimesAfter(-1)).hasSize(LastHour.MAX_SAMPLES).startsWith(6L);
     }
 
     @Test
     void returnsOnlyTheSamplesThatAPageLacks() {
-        List.of(at(2_000), at(4_000), at(6_000)).forEach(samples::add);
-        assertThat(samples.after(4_000)).containsExactly(at(6_000));
-        assertThat(samples.after(6_000)).isEmpty();
+        List.of(2_000L, 4_000L, 6_000L).forEach(this::add);
+        assertThat(uptimesAfter(4_000)).containsExactly(6_000L);
+        assertThat(uptimesAfter(6_000)).isEmpty();
     }
 
-    private static Sample at(long uptimeMillis) {
-        Sample.Traffic none = new Sample.Traffic(0, null);
-        return new Sample(
-                uptimeMillis,
-                true,
-                1,
-                none,
-                none,
-                null,
-                5,
-                0,
-                0,
-                0,
-                new Sample.Memory(0, 0, null),
-                Sample.Disk.UNKNOWN);
+    @Test
+    void keepsTheOrderOfFieldsAndNullValues() {
+        Fields sample = new Fields().with("z", 1).with("unknown", null).with("a", true);
+        samples.add(1, sample);
+        assertThat(samples.after(0).getFirst().values()).containsExactlyEntriesOf(sample.values());
+    }
+
+    private void add(long uptimeMillis) {
+        samples.add(uptimeMillis, new Fields().with("uptime", uptimeMillis));
+    }
+
+    private List<Long> uptimesAfter(long uptimeMillis) {
+        return samples.after(uptimeMillis).stream()
+                .map(sample -> (Long) sample.values().get("uptime"))
+                .toList();
     }
 }

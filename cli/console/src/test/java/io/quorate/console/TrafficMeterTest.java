@@ -2,7 +2,7 @@ package io.quorate.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.console.Sample.Traffic;
+import io.quorate.console.TrafficMeter.Traffic;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.SharedHistogram;
 import io.quorate.model.OpCode;

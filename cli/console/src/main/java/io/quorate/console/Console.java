@@ -14,36 +14,35 @@ import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Serves the console: its files, and below `api/` the data that they request.
 final class Console implements ConsolePages {
     private static final String PATH = "/console";
     private static final String API = "api/";
-    private static final String JSON = "application/json";
 
     private final RecentEvents events;
     private final EnsemblePage ensemble;
     private final SamplesPage samples;
+    private final VisitorSessions visitors;
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
     private final PasswordCheck signIn;
     private final BackupPage backups;
     private final LeaderChange leader;
-    private final boolean changes;
-    private final String host;
+    private final ServerConfig config;
 
     /// @param clients the client address of this server: `host:port`
     Console(LiveServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config) {
         this.events = events;
         this.ensemble = new EnsemblePage(stats, config);
-        VisitorSessions visitors = new VisitorSessions(stats, clients, config);
+        this.visitors = new VisitorSessions(stats, clients, config);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
         this.backups = new BackupPage(config);
-        this.leader = new LeaderChange(stats, config.auth(), visitors);
-        this.changes = config.admin().changes();
-        this.host = config.admin().host();
+        this.leader = new LeaderChange(stats, visitors);
+        this.config = config;
         this.samples = new SamplesPage(stats);
     }
 
@@ -68,21 +67,25 @@ final class Console implements ConsolePages {
             if (route.equals("export") && request.method().equals("GET")) {
                 return znodes.export(request);
             }
-            return WebResponse.text(200, JSON, Json.of(answer(route, request)));
+            return json(200, answer(route, request));
         } catch (HttpErrorException e) {
-            return WebResponse.text(e.status(), JSON, Json.of(e.fields()));
+            return json(e.status(), e.fields());
         } catch (RequestException e) {
             return failed(e);
         } catch (IllegalArgumentException e) {
-            return refused(400, String.valueOf(e.getMessage()));
+            return json(400, error(String.valueOf(e.getMessage())));
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
-            return refused(503, "The server is stopping.");
+            return json(503, error("The server is stopping."));
         }
     }
 
-    private static WebResponse refused(int status, String sentence) {
-        return WebResponse.text(status, JSON, Json.of(new Fields().with("error", sentence)));
+    private static WebResponse json(int status, Fields fields) {
+        return WebResponse.text(status, "application/json", Json.of(fields));
+    }
+
+    private static Fields error(@Nullable String sentence) {
+        return new Fields().with("error", sentence);
     }
 
     /// With the name of the failure, by which the pages say what to do.
@@ -90,22 +93,16 @@ final class Console implements ConsolePages {
         int status = e.is(Failure.NO_NODE)
                 ? 404
                 : e.is(Failure.NO_AUTH) || e.is(Failure.AUTH_FAILED) ? 403 : e.is(Failure.BAD_VERSION) ? 409 : 502;
-        return WebResponse.text(
-                status,
-                JSON,
-                Json.of(new Fields()
-                        .with("error", e.getMessage())
-                        .with("failure", e.failure())
-                        .with("path", e.path())));
+        return json(status, error(e.getMessage()).with("failure", e.failure()).with("path", e.path()));
     }
 
     private void check(String route, WebRequest request) throws HttpErrorException {
         String asked = request.header("host");
-        if (asked == null || !HostHeader.isOwn(asked, host)) {
+        if (asked == null || !HostHeader.isOwn(asked, config.admin().host())) {
             throw new HttpErrorException(421, "This server answers by its address, and not to the name " + asked + ".");
         }
         if (!request.method().equals("GET")) {
-            if (!changes && !ZnodeRoutes.isRead(request.method(), route)) {
+            if (!config.admin().changes() && !ZnodeRoutes.isRead(request.method(), route)) {
                 throw new HttpErrorException(
                         403,
                         route.equals("leader")
@@ -128,19 +125,13 @@ final class Console implements ConsolePages {
             case "sessions" -> sessions.answer(request);
             case "visitor" -> signIn.check(request);
             case "backups" -> backups.fields();
-            default -> {
-                Fields found = znodes.answer(name, request);
-                if (found == null) {
-                    throw new HttpErrorException(404, "There is no " + name + " here.");
-                }
-                yield found;
-            }
+            default -> znodes.answer(name, request);
         };
     }
 
     @Override
     public void close() {
         samples.close();
-        znodes.close();
+        visitors.close();
     }
 }

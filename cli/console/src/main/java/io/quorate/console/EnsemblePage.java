@@ -10,11 +10,9 @@ import io.quorate.console.PeerReplies.Port;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,19 +33,14 @@ final class EnsemblePage {
     Fields fields() throws InterruptedException {
         Status status = stats.status();
         long self = stats.configured().serverId();
-        Map<Long, Port> addresses = stats.peers().stream()
+        List<ServerStats.Peer> peers = stats.peers();
+        Map<Port, PeerReplies.Reply> heard = replies.ask(peers.stream()
                 .filter(peer -> peer.id() != self)
-                .flatMap(peer -> Stream.ofNullable(address(peer)).map(address -> Map.entry(peer.id(), address)))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        Map<Port, PeerReplies.Reply> heard = replies.ask(addresses.values());
-        List<Fields> servers = new ArrayList<>();
-        for (ServerStats.Peer peer : stats.peers()) {
-            Port address = addresses.get(peer.id());
-            servers.add(
-                    peer.id() == self
-                            ? self(peer, status)
-                            : other(peer, address == null ? null : heard.get(address), status));
-        }
+                .flatMap(peer -> Stream.ofNullable(address(peer)))
+                .toList());
+        List<Fields> servers = peers.stream()
+                .map(peer -> peer.id() == self ? self(peer, status) : other(peer, heard.get(address(peer)), status))
+                .toList();
         return new Fields()
                 .with("self", self)
                 .with("version", stats.version())

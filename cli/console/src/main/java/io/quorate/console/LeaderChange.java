@@ -1,7 +1,6 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
-import io.quorate.auth.AuthSettings;
 import io.quorate.model.Acl;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.failover.LeaderChanges;
@@ -14,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes another server the leader, for a visitor who has all permissions on the root, as the HTTP command requires.
-record LeaderChange(LiveServerStats stats, AuthSettings auth, VisitorSessions visitors) {
+record LeaderChange(LiveServerStats stats, VisitorSessions visitors) {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderChange.class);
 
     /// Returns when the server leads.
@@ -45,7 +44,7 @@ record LeaderChange(LiveServerStats stats, AuthSettings auth, VisitorSessions vi
         if (root == null) {
             throw notChanged(503, "this server has no leader");
         }
-        Visitor visitor = visitors.visitor(request, auth);
+        Visitor visitor = visitors.visitor(request);
         // A combined mask would match if any one permission is granted.
         if (!IntStream.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN)
                 .allMatch(permission -> visitor.may(permission, root.acl()))) {

@@ -19,9 +19,9 @@ record PasswordCheck(ServerStats stats, AuthSettings settings, VisitorSessions s
     /// @return `known`: `yes`, `unknown`, or `other password` if ACLs contain the user with other passwords only
     Fields check(WebRequest request) throws HttpErrorException, InterruptedException {
         String credentials = Visitor.credentials(request);
-        if (sessions.way(credentials, settings) == Admission.Way.SASL) {
+        if (sessions.way(credentials) == Admission.Way.SASL) {
             // The login fails with a wrong password.
-            sessions.visitor(request, settings);
+            sessions.visitor(request);
             return new Fields().with("known", "yes");
         }
         SessionsAndWatches survey = stats.sessionsAndWatches();

@@ -18,8 +18,8 @@ final class PeerProbe {
     private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ServerConfig.@Nullable ClientTls tls;
-    private @Nullable Probe probe;
-    private long readNanos;
+    private Probe probe = Probe.PLAIN;
+    private long dueNanos = System.nanoTime();
 
     PeerProbe(ServerConfig.@Nullable ClientTls tls) {
         this.tls = tls;
@@ -27,16 +27,15 @@ final class PeerProbe {
 
     /// Without usable stores, returns a plaintext probe, which can still detect that the other server is running.
     synchronized Probe current() {
-        if (tls != null && (probe == null || System.nanoTime() - readNanos > FRESH_NANOS)) {
-            readNanos = System.nanoTime();
+        if (tls != null && System.nanoTime() - dueNanos >= 0) {
+            dueNanos = System.nanoTime() + FRESH_NANOS;
             try {
                 probe = Probe.with(read(tls.settings()));
             } catch (UnusableKeysException | GeneralSecurityException ignored) {
                 // The server logs this when it reloads them. The former ones stay in use.
-                probe = probe == null ? Probe.PLAIN : probe;
             }
         }
-        return probe == null ? Probe.PLAIN : probe;
+        return probe;
     }
 
     private static Tls read(TlsSettings settings) throws UnusableKeysException, GeneralSecurityException {

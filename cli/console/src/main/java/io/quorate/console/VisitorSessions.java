@@ -1,6 +1,7 @@
 package io.quorate.console;
 
 import io.quorate.auth.AuthSettings;
+import io.quorate.auth.Authentication;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
@@ -14,6 +15,7 @@ import io.quorate.sasl.Login;
 import io.quorate.transport.web.WebRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,7 @@ final class VisitorSessions implements AutoCloseable {
 
     private final LiveServerStats server;
     private final Supplier<String> address;
+    private final AuthSettings auth;
     private final Admission admission;
     private final Map<String, VisitorSession> byCredentials = new HashMap<>();
 
@@ -55,30 +58,39 @@ final class VisitorSessions implements AutoCloseable {
     VisitorSessions(LiveServerStats server, Supplier<String> address, ServerConfig config) {
         this.server = server;
         this.address = address;
+        this.auth = config.auth();
         this.admission = new Admission(config);
     }
 
     /// The visitor who has sent this request.
     ///
     /// @throws HttpErrorException if the server does not serve this visitor
-    Visitor visitor(WebRequest request, AuthSettings auth) throws HttpErrorException, InterruptedException {
+    Visitor visitor(WebRequest request) throws HttpErrorException, InterruptedException {
         String credentials = Visitor.credentials(request);
-        Way way = way(credentials, auth);
-        List<Identity> identities = way == Way.SASL
-                ? Visitor.identitiesBySasl(auth, Visitor.user(credentials), host())
-                : Visitor.identities(auth, credentials, host());
-        return new Visitor(session(credentials, way), auth, identities);
+        Way way = way(credentials);
+        List<Identity> identities = identities(way == Way.SASL ? "" : credentials);
+        if (way == Way.SASL) {
+            identities.addAll(auth.identitiesOfUser(Visitor.user(credentials)));
+        }
+        return new Visitor(session(credentials, way), auth, List.copyOf(identities));
     }
 
     /// @param credentials `user:password`; empty for an anonymous visitor
     /// @throws HttpErrorException if the server does not serve this visitor
-    Way way(String credentials, AuthSettings auth) throws HttpErrorException {
-        return admission.of(
-                Visitor.identities(auth, credentials, host()), !credentials.isEmpty(), server.hasPlainPort());
+    Way way(String credentials) throws HttpErrorException {
+        return admission.of(identities(credentials), !credentials.isEmpty(), server.hasPlainPort());
     }
 
-    private String host() {
-        return ConnectString.parse(address.get()).servers().getFirst().host();
+    /// By the address from which the console connects to its server, and by the scheme `digest`.
+    private List<Identity> identities(String credentials) {
+        String host = ConnectString.parse(address.get()).servers().getFirst().host();
+        List<Identity> identities = new ArrayList<>(List.of(new Identity("ip", host)));
+        if (!credentials.isEmpty()
+                && auth.authenticate("digest", credentials.getBytes(StandardCharsets.UTF_8), host)
+                        instanceof Authentication.Accepted accepted) {
+            identities.addAll(accepted.identities());
+        }
+        return identities;
     }
 
     private synchronized Client session(String credentials, Way way) throws HttpErrorException, InterruptedException {

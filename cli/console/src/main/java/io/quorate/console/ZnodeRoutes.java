@@ -21,10 +21,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// The requests of the znode page.
-final class ZnodeRoutes implements AutoCloseable {
+final class ZnodeRoutes {
     /// Requests that change nothing, although they have a body.
     private static final Set<String> READS = Set.of("POST poll", "POST digest");
 
@@ -60,8 +59,6 @@ final class ZnodeRoutes implements AutoCloseable {
         return method.equals("GET") || READS.contains(method + " " + name);
     }
 
-    /// Null if there is no such route.
-    @Nullable
     Fields answer(String name, WebRequest request) throws IOException, InterruptedException, HttpErrorException {
         String route = request.method() + " " + name;
         Map<String, String> parameters = request.parameters();
@@ -79,13 +76,17 @@ final class ZnodeRoutes implements AutoCloseable {
             case "GET watchers" -> ZnodePages.watchers(stats, path);
             default -> {
                 if (!IN_SESSION.contains(name)) {
-                    yield null;
+                    throw notFound(name);
                 }
                 yield request.method().equals("GET")
                         ? read(name, visitor(request), path, parameters)
-                        : writeInTurn(route, visitor(request), path, request);
+                        : writeInTurn(name, visitor(request), path, request);
             }
         };
+    }
+
+    private static HttpErrorException notFound(String name) {
+        return new HttpErrorException(404, "There is no " + name + " here.");
     }
 
     /// `GET export`. The turn lasts until the reply is written.
@@ -115,7 +116,7 @@ final class ZnodeRoutes implements AutoCloseable {
         });
     }
 
-    private @Nullable Fields read(String name, Visitor visitor, String path, Map<String, String> parameters)
+    private Fields read(String name, Visitor visitor, String path, Map<String, String> parameters)
             throws IOException, InterruptedException, HttpErrorException {
         Client client = visitor.client();
         return switch (name) {
@@ -126,7 +127,7 @@ final class ZnodeRoutes implements AutoCloseable {
                         .with("changes", config.admin().changes());
             case "below" -> new Fields().with("count", Client.await(client.getAllChildrenNumber(path)));
             case "history" -> history.of(visitor, path);
-            default -> null;
+            default -> throw notFound(name);
         };
     }
 
@@ -137,28 +138,28 @@ final class ZnodeRoutes implements AutoCloseable {
         }
     }
 
-    private @Nullable Fields writeInTurn(String route, Visitor visitor, String path, WebRequest request)
+    private Fields writeInTurn(String name, Visitor visitor, String path, WebRequest request)
             throws IOException, InterruptedException, HttpErrorException {
-        if (!SUBTREES.contains(route)
+        if (!SUBTREES.contains(request.method() + " " + name)
                 && !Boolean.parseBoolean(request.parameters().get("below"))) {
-            return write(route, visitor, path, request);
+            return write(name, visitor, path, request);
         }
         awaitTurn();
         try {
-            return write(route, visitor, path, request);
+            return write(name, visitor, path, request);
         } finally {
             turn.release();
         }
     }
 
-    private @Nullable Fields write(String route, Visitor visitor, String path, WebRequest request)
+    private Fields write(String name, Visitor visitor, String path, WebRequest request)
             throws IOException, InterruptedException, HttpErrorException {
         Map<String, String> parameters = request.parameters();
         int version = Numbers.parse("version", parameters.getOrDefault("version", "-1"));
         ZnodeChanges changes = new ZnodeChanges(visitor);
         SubtreeChanges subtrees = new SubtreeChanges(visitor.client(), mostDataBytes());
         String to = parameters.getOrDefault("to", "");
-        return switch (route) {
+        return switch (request.method() + " " + name) {
             case "POST poll" -> poll(visitor.client(), path, text(request));
             case "PUT znode" -> {
                 String acl = parameters.get("acl");
@@ -181,7 +182,7 @@ final class ZnodeRoutes implements AutoCloseable {
                         version,
                         Boolean.parseBoolean(parameters.get("below")),
                         Boolean.parseBoolean(parameters.get("sure")));
-            default -> null;
+            default -> throw notFound(name);
         };
     }
 
@@ -223,7 +224,7 @@ final class ZnodeRoutes implements AutoCloseable {
             throw new HttpErrorException(
                     503, "NO_QUORUM", "This server has no contact with a quorum, so it serves no znodes.");
         }
-        return sessions.visitor(request, config.auth());
+        return sessions.visitor(request);
     }
 
     private int mostDataBytes() {
@@ -245,10 +246,5 @@ final class ZnodeRoutes implements AutoCloseable {
 
     private String text(WebRequest request) throws IOException, HttpErrorException {
         return new String(body(request), StandardCharsets.UTF_8);
-    }
-
-    @Override
-    public void close() {
-        sessions.close();
     }
 }

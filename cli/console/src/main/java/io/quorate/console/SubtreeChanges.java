@@ -6,9 +6,9 @@ import io.quorate.client.RequestException;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.SubtreeDeletion;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodePaths;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Copies, moves and deletes subtrees. A change that fits into one request is atomic.
@@ -18,12 +18,7 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         if (top.equals("/") || ZnodePaths.isSystem(top)) {
             throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.").with("path", top);
         }
-        List<String> paths = new Subtree(client, top).paths();
-        List<Request> requests = new ArrayList<>();
-        for (String path : paths.reversed()) {
-            requests.add(new Request.Delete(path, Client.ANY_VERSION));
-        }
-        return apply(top, requests);
+        return apply(top, SubtreeDeletion.requests(new Subtree(client, top).paths()));
     }
 
     Fields copy(String from, String to) throws InterruptedException, HttpErrorException {
@@ -70,10 +65,7 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         MultiPipeline multis = new MultiPipeline(
                 client, 1, MultiPipeline.DEFAULT_OPERATIONS, maxRequestBytes, MultiPipeline.Handler.FAIL);
         try {
-            for (Request request : requests) {
-                multis.add(request);
-            }
-            multis.finish();
+            multis.finish(requests);
         } catch (RequestException e) {
             throw partly(path, (int) multis.applied(), requests.size(), e);
         }

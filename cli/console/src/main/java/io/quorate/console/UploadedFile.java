@@ -34,7 +34,7 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
         List<ExportedZnode> znodes = new ArrayList<>();
         long counters = 0;
         try {
-            ExportReader reader = new ExportReader(file, "", new ExportReader.Options(maxZnodeBytes, false));
+            ExportReader reader = new ExportReader(file, "", maxZnodeBytes, false);
             for (ExportedZnode znode = reader.next(); znode != null; znode = reader.next()) {
                 budget.addPath(znode.path());
                 budget.add(znode.data().length);

@@ -28,11 +28,8 @@ public final class ExportReader {
         }
     }
 
-    /// @param maxZnodeBytes how much of the file one znode may take
-    /// @param strict whether a znode with an unknown field is an error
-    public record Options(long maxZnodeBytes, boolean strict) {}
-
-    private final Options options;
+    private final long maxZnodeBytes;
+    private final boolean strict;
     private final JsonParser in;
     private long znodeBytes;
     private boolean hasList;
@@ -43,8 +40,11 @@ public final class ExportReader {
     private @Nullable String commonTop;
 
     /// @param name of the file; unless it stands for YAML, the content tells the format
-    public ExportReader(InputStream file, String name, Options options) throws IOException {
-        this.options = options;
+    /// @param maxZnodeBytes how much of the file one znode may take
+    /// @param strict whether a znode with an unknown field is an error
+    public ExportReader(InputStream file, String name, long maxZnodeBytes, boolean strict) throws IOException {
+        this.maxZnodeBytes = maxZnodeBytes;
+        this.strict = strict;
         BufferedInputStream buffered = new BufferedInputStream(new Bounded(file));
         ExportFormat format =
                 ExportFormat.ofName(name) == ExportFormat.YAML ? ExportFormat.YAML : ExportFormat.ofContent(buffered);
@@ -118,7 +118,7 @@ public final class ExportReader {
                 case "acl" -> acl = readAcl();
                 case "counter" -> counter = in.getValueAsInt();
                 default -> {
-                    expect(!options.strict(), "path, data, base64, acl or counter");
+                    expect(!strict, "path, data, base64, acl or counter");
                     in.skipChildren();
                 }
             }
@@ -169,8 +169,8 @@ public final class ExportReader {
     }
 
     private void checkSize() throws ZnodeTooLargeException {
-        if (znodeBytes > options.maxZnodeBytes()) {
-            throw new ZnodeTooLargeException(options.maxZnodeBytes());
+        if (znodeBytes > maxZnodeBytes) {
+            throw new ZnodeTooLargeException(maxZnodeBytes);
         }
     }
 

@@ -68,8 +68,11 @@ public final class MultiPipeline {
         bytes += size;
     }
 
-    /// Sends the rest and waits for all replies.
-    public void finish() throws InterruptedException {
+    /// Sends the last operations and waits for all replies.
+    public void finish(Iterable<? extends Request> last) throws InterruptedException {
+        for (Request operation : last) {
+            add(operation);
+        }
         send();
         pipeline.finish();
     }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 /// Requests in flight, with a bound on their number and size. The server processes them in order.
 public final class Pipeline {
+    private static final int DEFAULT_IN_FLIGHT = 100;
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /// Handles the failure of a request. Later requests are in flight already.
@@ -21,6 +22,10 @@ public final class Pipeline {
     private final int maxInFlight;
     private final Deque<Sent> sent = new ArrayDeque<>();
     private long bytes;
+
+    public Pipeline() {
+        this(DEFAULT_IN_FLIGHT);
+    }
 
     public Pipeline(int maxInFlight) {
         this.maxInFlight = maxInFlight;

@@ -37,11 +37,15 @@ public final class SubtreeDeletion {
             }
             parents.push(new Request.Delete(found.path(), Client.ANY_VERSION));
         }
-        for (Request parent : parents) {
-            multis.add(parent);
-        }
-        multis.finish();
+        multis.finish(parents);
         return multis.applied() + deletion.deletedSingly;
+    }
+
+    /// @param paths parents before their children
+    public static List<Request> requests(List<String> paths) {
+        return paths.reversed().stream()
+                .<Request>map(path -> new Request.Delete(path, Client.ANY_VERSION))
+                .toList();
     }
 
     /// One failure fails a whole multi.

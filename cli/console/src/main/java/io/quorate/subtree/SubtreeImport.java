@@ -24,7 +24,7 @@ public final class SubtreeImport {
     private final String from;
     private final String to;
     private final boolean overwrites;
-    private final Pipeline pipeline = new Pipeline(100);
+    private final Pipeline pipeline = new Pipeline();
     private boolean begun;
 
     /// @param from the top of the subtree in the file

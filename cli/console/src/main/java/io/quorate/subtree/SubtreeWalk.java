@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,9 @@ public final class SubtreeWalk {
 
     private static final Stat UNREADABLE = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
+    /// @param stat null if the znode is gone
     /// @param names null if there are many children, or if they cannot be listed
-    private record Prefetched(Stat stat, @Nullable List<String> names) {}
+    private record Prefetched(@Nullable Stat stat, @Nullable List<String> names) {}
 
     private final Client client;
     private final int deepest;
@@ -89,17 +89,17 @@ public final class SubtreeWalk {
                 continue;
             }
             String path = siblings.path(siblings.next);
-            Optional<Prefetched> prefetch;
+            Prefetched prefetch;
             try {
                 prefetch = Client.await(siblings.advance());
             } catch (RequestException e) {
                 omissions.add(path, e, "read it");
                 return new Found(path, UNREADABLE, siblings.depth, siblings.isAtEnd());
             }
-            if (prefetch.isPresent()) {
-                Stat stat = prefetch.get().stat();
+            Stat stat = prefetch.stat();
+            if (stat != null) {
                 if (stat.numChildren() > 0 && siblings.depth < deepest) {
-                    descend(path, prefetch.get().names(), siblings.depth + 1);
+                    descend(path, prefetch.names(), siblings.depth + 1);
                 }
                 return new Found(path, stat, siblings.depth, siblings.isAtEnd());
             }
@@ -127,7 +127,7 @@ public final class SubtreeWalk {
         private final String prefix;
         private final List<String> names;
         private final int depth;
-        private final Deque<CompletableFuture<Optional<Prefetched>>> ahead = new ArrayDeque<>();
+        private final Deque<CompletableFuture<Prefetched>> ahead = new ArrayDeque<>();
         private int next;
 
         Siblings(String prefix, List<String> names, int depth) {
@@ -144,24 +144,18 @@ public final class SubtreeWalk {
             return prefix + names.get(index);
         }
 
-        CompletableFuture<Optional<Prefetched>> advance() {
+        CompletableFuture<Prefetched> advance() {
             int maxAhead = Math.clamp(AHEAD_CHARS / path(next).length(), 1, AHEAD);
             while (ahead.size() < maxAhead && next + ahead.size() < names.size()) {
-                ahead.add(prefetch(path(next + ahead.size())));
+                String path = path(next + ahead.size());
+                ahead.add(client.exists(path, false).thenCompose(stat -> names(path, stat.orElse(null))));
             }
             next++;
             return ahead.remove();
         }
 
-        private CompletableFuture<Optional<Prefetched>> prefetch(String path) {
-            return client.exists(path, false)
-                    .thenCompose(stat -> stat.isPresent()
-                            ? names(path, stat.get()).thenApply(Optional::of)
-                            : CompletableFuture.completedFuture(Optional.empty()));
-        }
-
-        private CompletableFuture<Prefetched> names(String path, Stat stat) {
-            return stat.numChildren() == 0 || stat.numChildren() > FEW || depth >= deepest
+        private CompletableFuture<Prefetched> names(String path, @Nullable Stat stat) {
+            return stat == null || stat.numChildren() == 0 || stat.numChildren() > FEW || depth >= deepest
                     ? CompletableFuture.completedFuture(new Prefetched(stat, null))
                     // A failure is found again, and reported, when the walk gets there.
                     : client.getChildren(path, false)

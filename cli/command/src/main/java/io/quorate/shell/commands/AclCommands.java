@@ -24,8 +24,6 @@ import java.util.Set;
 
 /// The commands for ACLs and identities.
 final class AclCommands {
-    private static final int AHEAD = 100;
-
     private AclCommands() {}
 
     static List<Command> all() {
@@ -127,7 +125,7 @@ final class AclCommands {
         Client client = shell.client();
         // The children are listed before the ACL is changed, which may forbid it.
         SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, shell.omissions());
-        Pipeline pipeline = new Pipeline(AHEAD);
+        Pipeline pipeline = new Pipeline();
         long[] changed = {0};
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             String path = found.path();

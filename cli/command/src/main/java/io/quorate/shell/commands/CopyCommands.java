@@ -65,8 +65,6 @@ final class CopyCommands {
     }
 
     private static final class Copying {
-        private static final int AHEAD = 100;
-
         private final ZnodeLocation from;
         private final ZnodeLocation to;
         private final boolean overwrites;
@@ -83,7 +81,7 @@ final class CopyCommands {
 
         void run() throws InterruptedException {
             ZnodeReader reader = new ZnodeReader(from.client(), from.path(), ZnodeReader.Scope.COPIES, omissions);
-            Pipeline pipeline = new Pipeline(AHEAD);
+            Pipeline pipeline = new Pipeline();
             for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
                 if (znode.isEphemeral()) {
                     ephemerals++;

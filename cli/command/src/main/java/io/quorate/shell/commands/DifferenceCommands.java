@@ -116,12 +116,10 @@ final class DifferenceCommands {
     }
 
     private static final class Mirroring {
-        private static final int AHEAD = 100;
-
         private final ZnodeLocation from;
         private final ZnodeLocation to;
         private final Omissions omissions;
-        private final Pipeline pipeline = new Pipeline(AHEAD);
+        private final Pipeline pipeline = new Pipeline();
         private long created;
         private long changed;
         private long deleted;

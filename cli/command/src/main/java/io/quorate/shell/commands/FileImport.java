@@ -17,8 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// One run of `import`. It reads the file several times, so the file may have any size.
 final class FileImport {
-    private static final ExportReader.Options OPTIONS = new ExportReader.Options(Long.MAX_VALUE, true);
-
     private interface Visitor {
         void visit(ExportedZnode znode) throws InterruptedException;
     }
@@ -108,7 +106,7 @@ final class FileImport {
     /// @return the root path of the file's znodes
     private String read(Path file, Visitor visitor) throws IOException, InterruptedException {
         try (InputStream in = Files.newInputStream(file)) {
-            ExportReader reader = new ExportReader(in, arguments.word(0), OPTIONS);
+            ExportReader reader = new ExportReader(in, arguments.word(0), Long.MAX_VALUE, true);
             for (ExportedZnode znode = reader.next(); znode != null; znode = reader.next()) {
                 visitor.visit(znode);
                 visited.incrementAndGet();

@@ -5,7 +5,6 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
-import io.quorate.protocol.client.Request;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -126,14 +125,11 @@ final class RemoveCommands {
         int batch = batch(arguments, shell);
         String top = arguments.path(0);
         Client client = shell.client();
-        List<String> paths = SubtreeWalk.pathsByLevel(client, top).reversed();
+        List<String> paths = SubtreeWalk.pathsByLevel(client, top);
         var multis = new MultiPipeline(
                 client, MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES, MultiPipeline.Handler.FAIL);
         try {
-            for (String path : paths) {
-                multis.add(new Request.Delete(path, Client.ANY_VERSION));
-            }
-            multis.finish();
+            multis.finish(SubtreeDeletion.requests(paths));
         } catch (RequestException e) {
             throw new CommandException(
                     "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.forZkCli(e));

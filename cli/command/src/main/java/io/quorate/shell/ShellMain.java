@@ -58,7 +58,7 @@ public final class ShellMain {
     static int run(String[] arguments, ShellStyle style, boolean terminal, PrintStream out, PrintStream err)
             throws IOException, InterruptedException {
         try {
-            ShellOptions options = ShellOptions.of(style, System.getenv(), arguments);
+            ShellOptions options = new ShellOptions(style, System.getenv(), arguments);
             if (options.has(Option.HELP)) {
                 out.println(ShellOptions.usage(style));
                 out.print(Commands.summary(style));

@@ -69,10 +69,11 @@ final class ShellOptions {
     private final int timeoutMillis;
     private final ConnectTimeout patience;
 
-    private ShellOptions(ShellStyle style, Map<String, String> environment, List<String> arguments) {
+    /// @throws CommandException with the error
+    ShellOptions(ShellStyle style, Map<String, String> environment, String... arguments) {
         this.style = style;
         this.environment = environment;
-        read(arguments);
+        read(List.of(arguments));
         timeoutMillis = millis(Option.TIMEOUT, 30_000);
         patience = has(Option.CONNECT_TIMEOUT)
                 ? new ConnectTimeout(millis(Option.CONNECT_TIMEOUT, 0), true)
@@ -84,11 +85,6 @@ final class ShellOptions {
         if (wantsJson() && has(Option.RAW)) {
             throw wrong("--raw and --output json exclude each other");
         }
-    }
-
-    /// @throws CommandException with the error
-    static ShellOptions of(ShellStyle style, Map<String, String> environment, String... arguments) {
-        return new ShellOptions(style, environment, List.of(arguments));
     }
 
     private void read(List<String> arguments) {

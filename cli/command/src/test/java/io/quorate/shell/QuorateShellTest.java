@@ -106,21 +106,20 @@ final class QuorateShellTest extends AtApacheServer {
     void optionsMayFollowTheCommandOrComeFromTheEnvironment() throws Exception {
         Map<String, String> environment = Map.of("QUORATE_SERVER", "zk1", "QUORATE_AUTH", "a:b");
         ShellOptions options =
-                ShellOptions.of(ShellStyle.QUORATE, environment, "get", "-s", "/a", "--output=json", "--", "--server");
+                new ShellOptions(ShellStyle.QUORATE, environment, "get", "-s", "/a", "--output=json", "--", "--server");
         assertThat(options.server()).isEqualTo("zk1");
         ClientConfiguration configuration = ClientConfiguration.read(null, environment);
         assertThat(configuration.credentials(options.credentials())).isEqualTo("a:b");
         assertThat(options.wantsJson()).isTrue();
         assertThat(options.command()).containsExactly("get", "-s", "/a", "--", "--server");
-        assertThat(ShellOptions.of(ShellStyle.QUORATE, environment, "--server", "zk2", "--auth", "c:d"))
+        assertThat(new ShellOptions(ShellStyle.QUORATE, environment, "--server", "zk2", "--auth", "c:d"))
                 .satisfies(given -> assertThat(given.server()).isEqualTo("zk2"))
                 .satisfies(given -> assertThat(configuration.credentials(given.credentials()))
                         .isEqualTo("c:d"));
         // An unset variable in a script must not lead to another ensemble.
-        assertThat(ShellOptions.of(ShellStyle.QUORATE, environment, "--server", "")
-                        .server())
+        assertThat(new ShellOptions(ShellStyle.QUORATE, environment, "--server", "").server())
                 .isEmpty();
-        assertThat(ShellOptions.of(ShellStyle.ZOOKEEPER, environment, "ls").server())
+        assertThat(new ShellOptions(ShellStyle.ZOOKEEPER, environment, "ls").server())
                 .isEqualTo("localhost:2181");
     }
 

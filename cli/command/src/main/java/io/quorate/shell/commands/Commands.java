@@ -45,7 +45,7 @@ public final class Commands {
             TransactionCommand.all(),
             AclCommands.own(),
             OwnerCommand.all(),
-            ZnodeCommands.all()));
+            SessionCommands.own()));
 
     private Commands() {}
 

@@ -46,7 +46,7 @@ final class ListCommands {
 
     private static void ls(Arguments arguments, ShellSession shell) throws InterruptedException {
         if (arguments.count() == 0) {
-            list(arguments.pathOrCurrent(0), arguments, shell);
+            list(String.valueOf(shell.currentZnode()), arguments, shell);
             return;
         }
         Failures.forEachPath(arguments, shell, path -> {

@@ -53,13 +53,9 @@ final class RemoveCommands {
 
     private static int batch(Arguments arguments, ShellSession shell) {
         String size = arguments.value("b");
-        return size == null
-                ? MultiPipeline.DEFAULT_OPERATIONS
-                : Arguments.number(
-                        size,
-                        shell.isZkCli()
-                                ? "-b argument must be an int value"
-                                : "-b is \"" + size + "\"; expected a number of znodes");
+        return size == null || shell.isZkCli()
+                ? arguments.number("b", MultiPipeline.DEFAULT_OPERATIONS)
+                : Arguments.parseNumber(size, "-b is \"" + size + "\"; expected a number of znodes");
     }
 
     private static void remove(Arguments arguments, ShellSession shell) throws InterruptedException {

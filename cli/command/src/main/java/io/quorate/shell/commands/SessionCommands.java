@@ -32,6 +32,26 @@ public final class SessionCommands {
                 Command.named("version", "").does("show the version of this shell", SessionCommands::version));
     }
 
+    /// Only `quorate shell` has a current znode, to which paths are relative.
+    static List<Command> own() {
+        return List.of(
+                Command.named("cd", "[path]")
+                        .examples("cd /app", "cd ..", "cd")
+                        .does("change the current znode", SessionCommands::changeZnode),
+                Command.named("pwd", "")
+                        .does(
+                                "show the current znode",
+                                (ignored, shell) -> new Output(shell).path(String.valueOf(shell.currentZnode()))));
+    }
+
+    private static void changeZnode(Arguments arguments, ShellSession shell) throws InterruptedException {
+        String path = arguments.count() == 0 ? "/" : arguments.path(0);
+        if (shell.await(shell.client().exists(path, false)).isEmpty()) {
+            throw new CommandException("There is no znode " + path + ".");
+        }
+        shell.changeZnode(path);
+    }
+
     private static void connect(Arguments arguments, ShellSession shell) throws InterruptedException {
         shell.connect(arguments.count() == 0 ? shell.servers() : arguments.word(0));
     }
@@ -44,7 +64,7 @@ public final class SessionCommands {
     }
 
     private static void redo(Arguments arguments, ShellSession shell) throws InterruptedException {
-        String line = shell.history().redo(Arguments.number(arguments.word(0), "Command index out of range"));
+        String line = shell.history().redo(Arguments.parseNumber(arguments.word(0), "Command index out of range"));
         Commands.perform(LineSplitter.split(line, shell.style()), shell);
     }
 

@@ -51,8 +51,7 @@ final class TreeCommands {
     }
 
     private static void tree(Arguments arguments, ShellSession shell) throws InterruptedException {
-        String depth = arguments.value("d");
-        int levels = depth == null ? SubtreeWalk.ALL : Arguments.number(depth, "-d argument must be an int value");
+        int levels = arguments.number("d", SubtreeWalk.ALL);
         SubtreeWalk walk = ListCommands.walkForListing(shell, arguments.path(0), levels);
         Output output = new Output(shell);
         // The tree lines to the left of a name: four characters for each level.

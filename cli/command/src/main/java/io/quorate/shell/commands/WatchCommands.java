@@ -69,8 +69,7 @@ final class WatchCommands {
 
     private static void watch(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
-        String count = arguments.value("n");
-        int left = count == null ? Integer.MAX_VALUE : Arguments.number(count, "-n argument must be an int value");
+        int left = arguments.number("n", Integer.MAX_VALUE);
         BlockingQueue<WatchEvent> events = new ArrayBlockingQueue<>(MAX_WAITING);
         AtomicLong missed = new AtomicLong();
         shell.sendEventsTo(event -> {

@@ -1,13 +1,18 @@
 package io.quorate.shell.format;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /// Formats the data of znodes.
 public final class DataText {
     private static final int ROW_BYTES = 16;
-    private static final String RULE = "+-------------------------------------------------+";
+    private static final String HEAD = """
+                     +-------------------------------------------------+
+                     |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |
+            """;
+    private static final String RULE = "+--------+-------------------------------------------------+----------------+";
 
     private DataText() {}
 
@@ -21,25 +26,13 @@ public final class DataText {
         if (data.length == 0) {
             return "";
         }
-        StringBuilder dump = new StringBuilder(" ".repeat(9))
-                .append(RULE)
-                .append("\n         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |")
-                .append("\n+--------")
-                .append(RULE)
-                .append("----------------+");
+        StringBuilder dump = new StringBuilder(HEAD).append(RULE);
         for (int row = 0; row < data.length; row += ROW_BYTES) {
-            dump.append("\n|").append(HexFormat.of().toHexDigits(row)).append('|');
-            StringBuilder characters = new StringBuilder();
-            for (int i = row; i < row + ROW_BYTES; i++) {
-                boolean there = i < data.length;
-                dump.append(there ? " " + HexFormat.of().toHexDigits(data[i]) : "   ");
-                characters.append(!there ? ' ' : data[i] > ' ' - 1 && data[i] < 127 ? (char) data[i] : '.');
-            }
-            dump.append(" |").append(characters).append('|');
+            byte[] bytes = Arrays.copyOfRange(data, row, Math.min(row + ROW_BYTES, data.length));
+            String characters = new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[^ -~]", ".");
+            dump.append("\n|%08x| %-47s |%-16s|"
+                    .formatted(row, HexFormat.ofDelimiter(" ").formatHex(bytes), characters));
         }
-        return dump.append("\n+--------")
-                .append(RULE)
-                .append("----------------+")
-                .toString();
+        return dump + "\n" + RULE;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.shell.session;
 
+import io.quorate.client.Client;
 import io.quorate.client.ZnodePath;
 import io.quorate.command.CommandException;
 import java.util.ArrayList;
@@ -73,11 +74,16 @@ public final class Arguments {
 
     /// A version that must match, from `-v`.
     public int version() {
-        String text = flags.get("v");
-        return text == null ? -1 : number(text, "-v argument must be an int value");
+        return number("v", Client.ANY_VERSION);
     }
 
-    public static int number(String text, String otherwise) {
+    /// The value of a flag as a number.
+    public int number(String flag, int absent) {
+        String text = flags.get(flag);
+        return text == null ? absent : parseNumber(text, "-" + flag + " argument must be an int value");
+    }
+
+    public static int parseNumber(String text, String otherwise) {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException ignored) {
@@ -107,11 +113,6 @@ public final class Arguments {
     /// The word at `index` as a path.
     public String path(int index) {
         return path(RelativePath.resolve(currentZnode, words.get(index)));
-    }
-
-    /// The same, or the current znode if there are fewer words.
-    public String pathOrCurrent(int index) {
-        return index < words.size() ? path(index) : String.valueOf(currentZnode);
     }
 
     public static String path(String word) {

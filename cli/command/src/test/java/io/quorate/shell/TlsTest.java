@@ -101,18 +101,22 @@ final class TlsTest {
         }
     }
 
-    private Outcome connect(int port, int timeoutMillis, String... lines) throws Exception {
+    private Outcome connect(int port, String... lines) throws Exception {
+        return Outcome.at(
+                "127.0.0.1:" + port,
+                List.of(
+                        "-client-configuration",
+                        configuration(lines),
+                        "-timeout",
+                        "60000",
+                        "-waitforconnection",
+                        "version"));
+    }
+
+    private static String configuration(String... lines) throws IOException {
         Path file = directory.resolve("client.properties");
         Files.writeString(file, "zookeeper.client.secure=true\n" + String.join("\n", lines) + "\n");
-        return Outcome.of(
-                "-server",
-                "127.0.0.1:" + port,
-                "-client-configuration",
-                file.toString(),
-                "-timeout",
-                Integer.toString(timeoutMillis),
-                "-waitforconnection",
-                "version");
+        return file.toString();
     }
 
     private static String stores(String password, String trusted) {
@@ -131,13 +135,12 @@ final class TlsTest {
     @Test
     void bothSidesShowTheirCertificates() throws Exception {
         try (SSLServerSocket server = serve()) {
-            Outcome stores = connect(server.getLocalPort(), 60_000, stores(PASSWORD, "server.crt.pem"));
+            Outcome stores = connect(server.getLocalPort(), stores(PASSWORD, "server.crt.pem"));
             assertThat(stores.err()).isEmpty();
             assertThat(stores.exitCode()).isZero();
             Path passwordFile = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
             Outcome files = connect(
                     server.getLocalPort(),
-                    60_000,
                     property("keyStore.location", file("server.p12")),
                     property("client.keyStore.location", file("client.pem")),
                     property("client.keyStore.passwordPath", passwordFile.toString()),
@@ -150,13 +153,12 @@ final class TlsTest {
     @Test
     void serverThatIsNotTrustedIsLeft() throws Exception {
         try (SSLServerSocket server = serve()) {
-            // The shell retries until its timeout, and the handshake must fit into that.
-            int timeoutMillis = 250;
-            Outcome outcome;
-            do {
-                timeoutMillis *= 2;
-                outcome = connect(server.getLocalPort(), timeoutMillis, stores(PASSWORD, "client.crt.pem"));
-            } while (!outcome.err().contains("PKIX path") && timeoutMillis < 30_000);
+            // A request fails as soon as the handshake has failed. With -waitforconnection, the shell would end at its
+            // timeout instead, perhaps in the middle of the first handshake.
+            String file = configuration(stores(PASSWORD, "client.crt.pem"));
+            Outcome outcome = Outcome.at(
+                    "127.0.0.1:" + server.getLocalPort(),
+                    List.of("-client-configuration", file, "-timeout", "60000", "ls", "/"));
             assertThat(outcome.err()).contains("127.0.0.1:" + server.getLocalPort(), "PKIX path");
             assertThat(outcome.exitCode()).isEqualTo(1);
         }
@@ -164,7 +166,7 @@ final class TlsTest {
 
     @Test
     void storeThatCannotBeOpenedIsNamed() throws Exception {
-        Outcome outcome = connect(1, 3000, stores("wrong", "server.crt.pem"));
+        Outcome outcome = connect(1, stores("wrong", "server.crt.pem"));
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err()).contains("zookeeper.ssl.keyStore.location", "client.p12");
     }

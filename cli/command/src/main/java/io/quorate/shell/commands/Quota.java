@@ -9,15 +9,28 @@ import io.quorate.model.ZnodePath;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Parents;
 import io.quorate.subtree.SubtreeWalk;
+import io.quorate.tree.QuotaText;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The quota of one znode. It is stored in two system znodes: clients write the limits, servers the usage.
+/// Servers log a warning above a soft limit and reject writes above a hard one.
 final class Quota {
     static final String ROOT = "/zookeeper/quota";
 
     private static final String LIMITS = "/zookeeper_limits";
     private static final String USAGE = "/zookeeper_stats";
+
+    private static final long NO_LIMIT = -1;
+    private static final QuotaText UNLIMITED = new QuotaText(new TreeMap<>());
+
+    /// The names of the limits, by the flags of the commands.
+    private static final Map<String, String> NAMES =
+            Map.of("n", "count", "b", "bytes", "N", "countHardLimit", "B", "byteHardLimit");
 
     private final String path;
     private final ShellSession shell;
@@ -44,12 +57,12 @@ final class Quota {
             throw new CommandException(path + " does not exist.");
         }
         refuseOverlap();
-        QuotaLimits before = read(limits(rooted));
-        QuotaLimits after = (before == null ? QuotaLimits.UNLIMITED : before).with(flag, value);
+        QuotaText before = read(limits(rooted));
+        QuotaText after = with(before == null ? UNLIMITED : before, flag, value);
         if (before == null) {
             createNodes(after);
         } else {
-            shell.await(client.setData(limits(rooted), bytes(after.text()), -1));
+            shell.await(client.setData(limits(rooted), bytes(text(after)), -1));
         }
         warn(after);
     }
@@ -76,40 +89,44 @@ final class Quota {
         return shell.client().chroot().inward(serverPath);
     }
 
-    private void createNodes(QuotaLimits limits) throws InterruptedException {
+    private void createNodes(QuotaText limits) throws InterruptedException {
         String node = ROOT;
         for (String name : rooted.substring(1).split("/", 0)) {
             node += "/" + name;
             create(node, null);
         }
-        create(limits(rooted), bytes(limits.text()));
+        create(limits(rooted), bytes(text(limits)));
         // Servers recount the usage when this znode is created.
-        create(ROOT + rooted + USAGE, bytes(new QuotaLimits(0, 0, QuotaLimits.NONE, QuotaLimits.NONE).usageText()));
+        create(ROOT + rooted + USAGE, bytes("count=0,bytes=0"));
     }
 
     private void create(String node, byte @Nullable [] data) throws InterruptedException {
         Parents.createIfAbsent(client, node, data, Acl.OPEN);
     }
 
-    private void warn(QuotaLimits limits) throws InterruptedException {
-        QuotaLimits usage = read(ROOT + rooted + USAGE);
+    private void warn(QuotaText limits) throws InterruptedException {
+        QuotaText usage = read(ROOT + rooted + USAGE);
         if (usage == null || shell.printsJson()) {
             return;
         }
-        if (limits.countBelow(usage.count())) {
+        if (exceeds(usage.count(), limits.count(), limits.countHardLimit())) {
             shell.out()
                     .println("[Warning]: the count quota you create is less than the existing count:" + usage.count());
         }
-        if (limits.bytesBelow(usage.bytes())) {
+        if (exceeds(usage.bytes(), limits.bytes(), limits.byteHardLimit())) {
             shell.out()
                     .println("[Warning]: the bytes quota you create is less than the existing bytes:" + usage.bytes());
         }
     }
 
+    private static boolean exceeds(long usage, long soft, long hard) {
+        return (soft > NO_LIMIT && soft < usage) || (hard > NO_LIMIT && hard < usage);
+    }
+
     /// For `quorate shell`.
     void show() throws InterruptedException {
-        QuotaLimits limits = read(limits(rooted));
-        QuotaLimits usage = read(ROOT + rooted + USAGE);
+        QuotaText limits = read(limits(rooted));
+        QuotaText usage = read(ROOT + rooted + USAGE);
         if (limits == null || usage == null) {
             new Output(shell)
                     .done(
@@ -122,36 +139,43 @@ final class Quota {
                         String.join(
                                 System.lineSeparator(),
                                 path,
-                                "  znodes  " + usage.count() + QuotaLimits.words(limits.count(), limits.hardCount()),
-                                "  bytes   " + usage.bytes() + QuotaLimits.words(limits.bytes(), limits.hardBytes())),
+                                "  znodes  " + usage.count() + words(limits.count(), limits.countHardLimit()),
+                                "  bytes   " + usage.bytes() + words(limits.bytes(), limits.byteHardLimit())),
                         json -> json.text("path", path)
                                 .number("znodes", usage.count())
                                 .number("bytes", usage.bytes())
                                 .number("softZnodes", limits.count())
-                                .number("hardZnodes", limits.hardCount())
+                                .number("hardZnodes", limits.countHardLimit())
                                 .number("softBytes", limits.bytes())
-                                .number("hardBytes", limits.hardBytes()));
+                                .number("hardBytes", limits.byteHardLimit()));
+    }
+
+    /// The limits of a usage, to be printed after it.
+    private static String words(long soft, long hard) {
+        return (soft == NO_LIMIT ? "" : ", soft limit " + soft)
+                + (hard == NO_LIMIT ? "" : ", hard limit " + hard)
+                + (soft == NO_LIMIT && hard == NO_LIMIT ? ", no limit" : "");
     }
 
     void list() throws InterruptedException {
         shell.err().println("absolute path is " + limits(rooted));
-        QuotaLimits limits = read(limits(rooted));
-        QuotaLimits usage = limits == null ? null : read(ROOT + rooted + USAGE);
+        QuotaText limits = read(limits(rooted));
+        QuotaText usage = limits == null ? null : read(ROOT + rooted + USAGE);
         if (limits == null || usage == null) {
             shell.err().println("quota for " + path + " does not exist.");
             return;
         }
-        shell.out().println("Output quota for " + path + " " + limits.text());
-        shell.out().println("Output stat for " + path + " " + usage.usageText());
+        shell.out().println("Output quota for " + path + " " + text(limits));
+        shell.out().println("Output stat for " + path + " count=" + usage.count() + ",bytes=" + usage.bytes());
     }
 
     /// @return whether there was a quota
     boolean unlimit(String flag) throws InterruptedException {
-        QuotaLimits limits = read(limits(rooted));
+        QuotaText limits = read(limits(rooted));
         if (limits == null) {
             return false;
         }
-        byte[] data = bytes(limits.with(flag, QuotaLimits.NONE).text());
+        byte[] data = bytes(text(with(limits, flag, NO_LIMIT)));
         shell.await(client.setData(limits(rooted), data, -1));
         return true;
     }
@@ -179,25 +203,36 @@ final class Quota {
             shell.await(client.delete(node, -1));
             return true;
         } catch (RequestException e) {
-            if (e.is(Failure.NO_NODE)) {
-                return true;
-            }
-            if (e.is(Failure.NOT_EMPTY)) {
-                return false;
+            if (e.is(Failure.NO_NODE) || e.is(Failure.NOT_EMPTY)) {
+                return e.is(Failure.NO_NODE);
             }
             throw e;
         }
     }
 
-    private @Nullable QuotaLimits read(String node) throws InterruptedException {
+    private @Nullable QuotaText read(String node) throws InterruptedException {
         try {
-            return QuotaLimits.parse(shell.await(client.getData(node, false)).data());
+            byte[] data = shell.await(client.getData(node, false)).data();
+            return Objects.requireNonNullElse(QuotaText.parse(data), UNLIMITED);
         } catch (RequestException e) {
             if (e.is(Failure.NO_NODE)) {
                 return null;
             }
             throw e;
         }
+    }
+
+    private static QuotaText with(QuotaText limits, String flag, long value) {
+        SortedMap<String, Long> numbers = new TreeMap<>(limits.numbers());
+        numbers.put(NAMES.get(flag), value);
+        return new QuotaText(numbers);
+    }
+
+    /// Always with all four limits. Because of the `=` before the semicolon, servers before 3.7 read the first two
+    /// only.
+    private static String text(QuotaText limits) {
+        return "count=" + limits.count() + ",bytes=" + limits.bytes() + "=;byteHardLimit=" + limits.byteHardLimit()
+                + ";countHardLimit=" + limits.countHardLimit();
     }
 
     private static byte[] bytes(String text) {

@@ -17,6 +17,7 @@ import io.quorate.subtree.ZnodePaths;
 import io.quorate.subtree.ZnodeReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The commands that copy and move a subtree. ZooKeeper's command line does not have them.
 final class CopyCommands {
@@ -36,8 +37,12 @@ final class CopyCommands {
                         .does("move a znode and all below it, all at once or not at all", CopyCommands::move));
     }
 
-    static String leftOut(long ephemerals) {
-        return ephemerals == 0 ? "" : "; left out " + Sentences.count(ephemerals, "ephemeral");
+    /// What `cp` or `export` has written, and the ephemerals that it has left out.
+    record Counts(long znodes, long ephemerals) {
+        String text() {
+            return Sentences.count(znodes, "znode")
+                    + (ephemerals == 0 ? "" : "; left out " + Sentences.count(ephemerals, "ephemeral"));
+        }
     }
 
     private static void refuseBelowItself(ZnodeLocation from, ZnodeLocation to) throws InterruptedException {
@@ -52,75 +57,63 @@ final class CopyCommands {
         try (ZnodeLocation from = ZnodeLocation.of(arguments, 0, "/", shell);
                 ZnodeLocation to = ZnodeLocation.of(arguments, 1, from.path(), shell)) {
             refuseBelowItself(from, to);
-            Copying copying = new Copying(from, to, arguments.has("f"), shell.omissions());
-            copying.run();
+            Counts copied = copyAll(from, to, arguments.has("f"), shell.omissions());
             new Output(shell)
                     .done(
-                            "Copied " + Sentences.count(copying.copied, "znode") + leftOut(copying.ephemerals),
+                            "Copied " + copied.text(),
                             json -> json.text("from", from.toString())
                                     .text("to", to.toString())
-                                    .number("copied", copying.copied)
-                                    .number("ephemerals", copying.ephemerals));
+                                    .number("copied", copied.znodes())
+                                    .number("ephemerals", copied.ephemerals()));
         }
     }
 
-    private static final class Copying {
-        private final ZnodeLocation from;
-        private final ZnodeLocation to;
-        private final boolean overwrites;
-        private final Omissions omissions;
-        private long copied;
-        private long ephemerals;
-
-        Copying(ZnodeLocation from, ZnodeLocation to, boolean overwrites, Omissions omissions) {
-            this.from = from;
-            this.to = to;
-            this.overwrites = overwrites;
-            this.omissions = omissions;
-        }
-
-        void run() throws InterruptedException {
-            ZnodeReader reader = new ZnodeReader(from.client(), from.path(), ZnodeReader.Scope.COPIES, omissions);
-            Pipeline pipeline = new Pipeline();
-            for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
-                if (znode.isEphemeral()) {
-                    ephemerals++;
-                    continue;
-                }
-                ExportedZnode copy = znode.at(ZnodePaths.moved(znode.path(), from.path(), to.path()));
-                if (copied == 0) {
-                    // Nothing else is copied unless the top succeeds.
-                    pipeline.send(() -> copy.create(to.client()), 0, e -> {
-                        if (e.is(Failure.NO_NODE)) {
-                            throw missingParent(to, e);
-                        }
-                        replace(copy, e);
-                    });
-                    pipeline.finish();
-                } else {
-                    pipeline.send(() -> copy.create(to.client()), copy.requestBytes(), e -> {
-                        try {
-                            replace(copy, e);
-                        } catch (RequestException refusal) {
-                            copied--;
-                            omissions.add(copy.path(), refusal, "write it");
-                        }
-                    });
-                }
-                copied++;
+    private static Counts copyAll(ZnodeLocation from, ZnodeLocation to, boolean overwrites, Omissions omissions)
+            throws InterruptedException {
+        ZnodeReader reader = new ZnodeReader(from.client(), from.path(), ZnodeReader.Scope.COPIES, omissions);
+        Pipeline pipeline = new Pipeline();
+        AtomicLong copied = new AtomicLong();
+        long ephemerals = 0;
+        for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
+            if (znode.isEphemeral()) {
+                ephemerals++;
+                continue;
             }
-            pipeline.finish();
+            ExportedZnode copy = znode.at(ZnodePaths.moved(znode.path(), from.path(), to.path()));
+            if (copied.get() == 0) {
+                // Nothing else is copied unless the top succeeds.
+                pipeline.send(() -> copy.create(to.client()), 0, e -> {
+                    if (e.is(Failure.NO_NODE)) {
+                        throw missingParent(to, e);
+                    }
+                    replace(copy, to, overwrites, e);
+                });
+                pipeline.finish();
+            } else {
+                pipeline.send(() -> copy.create(to.client()), copy.requestBytes(), e -> {
+                    try {
+                        replace(copy, to, overwrites, e);
+                    } catch (RequestException refusal) {
+                        copied.decrementAndGet();
+                        omissions.add(copy.path(), refusal, "write it");
+                    }
+                });
+            }
+            copied.incrementAndGet();
         }
+        pipeline.finish();
+        return new Counts(copied.get(), ephemerals);
+    }
 
-        private void replace(ExportedZnode copy, RequestException e) throws InterruptedException {
-            if (!e.is(Failure.NODE_EXISTS)) {
-                throw e;
-            }
-            if (!overwrites) {
-                throw existsAlready(e);
-            }
-            copy.overwrite(to.client());
+    private static void replace(ExportedZnode copy, ZnodeLocation to, boolean overwrites, RequestException e)
+            throws InterruptedException {
+        if (!e.is(Failure.NODE_EXISTS)) {
+            throw e;
         }
+        if (!overwrites) {
+            throw existsAlready(e);
+        }
+        copy.overwrite(to.client());
     }
 
     static CommandException existsAlready(RequestException e) {

@@ -2,8 +2,8 @@ package io.quorate.shell.commands;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.command.Sentences;
 import io.quorate.command.TerminalWriter;
+import io.quorate.shell.commands.CopyCommands.Counts;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
@@ -40,7 +40,7 @@ final class FileCommands {
     private static void export(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
         String file = arguments.wordOrNull(1);
-        Exported exported;
+        Counts exported;
         try {
             if (file == null) {
                 exported = write(path, standardOutput(shell), shell);
@@ -52,8 +52,7 @@ final class FileCommands {
             throw Failures.ofFile("write", String.valueOf(file), e);
         }
         Output output = new Output(shell);
-        String text =
-                "Exported " + Sentences.count(exported.znodes(), "znode") + CopyCommands.leftOut(exported.ephemerals());
+        String text = "Exported " + exported.text();
         if (file == null) {
             output.note(text);
         } else {
@@ -74,14 +73,12 @@ final class FileCommands {
         return shell.printsJson() ? out : out.useDefaultPrettyPrinter();
     }
 
-    private record Exported(long znodes, long ephemerals) {}
-
     /// An existing file is replaced only by a complete one.
-    private static Exported writeFile(String path, Path file, ShellSession shell)
+    private static Counts writeFile(String path, Path file, ShellSession shell)
             throws IOException, InterruptedException {
         boolean replaces = !Files.exists(file) || Files.isRegularFile(file);
         Path part = replaces ? file.resolveSibling(file.getFileName() + ".part") : file;
-        Exported exported;
+        Counts exported;
         try (OutputStream out = Files.newOutputStream(part)) {
             JsonGenerator generator =
                     ExportFormat.ofName(file.toString()).factory().createGenerator(out);
@@ -98,7 +95,7 @@ final class FileCommands {
         return exported;
     }
 
-    private static Exported write(String path, JsonGenerator out, ShellSession shell)
+    private static Counts write(String path, JsonGenerator out, ShellSession shell)
             throws IOException, InterruptedException {
         long znodes = 0;
         long ephemerals = 0;
@@ -113,6 +110,6 @@ final class FileCommands {
                 }
             }
         }
-        return new Exported(znodes, ephemerals);
+        return new Counts(znodes, ephemerals);
     }
 }

@@ -30,9 +30,6 @@ record CommandMarks(String id, long limit) {
     private static final Pattern NO_HARD_LIMIT = Pattern.compile("Max file locks +\\S+ +unlimited");
     private static final String SCRIPT = script();
 
-    /// @param attached false for a daemon, which has a session of its own
-    record Found(ProcessHandle process, boolean attached) {}
-
     static CommandMarks random() {
         return new CommandMarks(
                 UUID.randomUUID().toString(), ThreadLocalRandom.current().nextLong(MIN_LIMIT, MAX_LIMIT));
@@ -71,18 +68,20 @@ record CommandMarks(String id, long limit) {
     }
 
     /// The marked processes, those of `known` that still run, and the descendants of both.
-    List<Found> find(List<ProcessHandle> known) throws IOException {
+    ///
+    /// @param withDaemons whether processes with a session of their own count
+    List<ProcessHandle> find(List<ProcessHandle> known, boolean withDaemons) throws IOException {
         List<String> words = new ArrayList<>(List.of("bash", "-c", SCRIPT, "quorate-lock", "list"));
         words.addAll(pids(known));
         Process search = start(words);
         search.getOutputStream().close();
-        List<Found> found = new ArrayList<>();
+        List<ProcessHandle> found;
         try (InputStream lines = search.getInputStream()) {
-            for (String line :
-                    new String(lines.readAllBytes(), US_ASCII).lines().toList()) {
-                ProcessHandle.of(Long.parseLong(line.substring(0, line.indexOf(' '))))
-                        .ifPresent(process -> found.add(new Found(process, line.endsWith(" 1"))));
-            }
+            found = new String(lines.readAllBytes(), US_ASCII)
+                    .lines()
+                    .filter(line -> withDaemons || line.endsWith(" 1"))
+                    .flatMap(line -> ProcessHandle.of(Long.parseLong(line.substring(0, line.indexOf(' ')))).stream())
+                    .toList();
         }
         if (search.onExit().join().exitValue() != 0) {
             throw new IOException("the search for processes has failed");

@@ -94,9 +94,7 @@ final class CommandProcess {
     private List<ProcessHandle> search(boolean withDaemons) {
         Stream<ProcessHandle> found;
         try {
-            found = marks.find(known).stream()
-                    .filter(one -> withDaemons || one.attached())
-                    .map(CommandMarks.Found::process);
+            found = marks.find(known, withDaemons).stream();
         } catch (IOException ignored) {
             // For example, there is no memory for another process.
             found = known.stream().filter(ProcessHandle::isAlive).flatMap(CommandProcess::withDescendants);

@@ -23,7 +23,7 @@ final class Console implements ConsolePages {
 
     private final RecentEvents events;
     private final EnsemblePage ensemble;
-    private final SamplesPage samples;
+    private final Sampler samples;
     private final VisitorSessions visitors;
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
@@ -43,7 +43,8 @@ final class Console implements ConsolePages {
         this.backups = new BackupPage(config);
         this.leader = new LeaderChange(stats, visitors);
         this.config = config;
-        this.samples = new SamplesPage(stats);
+        this.samples = new Sampler(stats);
+        samples.start();
     }
 
     @Override

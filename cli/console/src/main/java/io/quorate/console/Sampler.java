@@ -9,14 +9,16 @@ import io.quorate.model.OpCode;
 import io.quorate.replica.MemoryUse;
 import io.quorate.replica.Status;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.transport.web.WebRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fills the [LastHour] on a thread of its own. It reads only what the server has published, so it waits neither for
-/// the disk nor for the replica, and adds no cost to a request.
+/// The data of the charts on the first page. It fills the [LastHour] on a thread of its own, and reads only what the
+/// server has published, so it waits neither for the disk nor for the replica, and adds no cost to a request.
 final class Sampler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
 
@@ -28,21 +30,43 @@ final class Sampler implements AutoCloseable {
     private static final long EARLY_MILLIS = 60_000;
 
     private final LiveServerStats stats;
-    private final LastHour samples;
+    private final LastHour samples = new LastHour();
+
+    /// Differs after a restart, so that a page does not append new samples to those of the former process.
+    private final long run = System.currentTimeMillis();
+
     private final TrafficMeter reads = TrafficMeter.ofReads();
     private final TrafficMeter writes = TrafficMeter.ofWrites();
     private final Thread thread =
-            Thread.ofPlatform().daemon().name("console-sampler").unstarted(this::run);
+            Thread.ofPlatform().daemon().name("console-sampler").unstarted(this::takeSamples);
     private long previousMillis;
     private @Nullable Status previous;
 
-    Sampler(LiveServerStats stats, LastHour samples) {
+    Sampler(LiveServerStats stats) {
         this.stats = stats;
-        this.samples = samples;
     }
 
     void start() {
         thread.start();
+    }
+
+    /// With the parameter `after`, an uptime in milliseconds, only the later samples.
+    Fields answer(WebRequest request) throws HttpErrorException {
+        List<Fields> wanted =
+                samples.after(Numbers.parseLong("after", request.parameters().getOrDefault("after", "-1")));
+        DiskSpace log = stats.diskCondition().logSpace();
+        DiskSpace snapshots = stats.diskCondition().dataSpace();
+        return new Fields()
+                .with("run", run)
+                .with("time", System.currentTimeMillis())
+                .with("uptime_millis", stats.uptimeMillis())
+                .with("max_heap_bytes", Runtime.getRuntime().maxMemory())
+                .with("log_disk_bytes", log == null ? null : log.totalBytes())
+                .with("snapshot_disk_bytes", snapshots == null ? null : snapshots.totalBytes())
+                .with(
+                        "separate_log_directory",
+                        log != null && snapshots != null && !log.directory().equals(snapshots.directory()))
+                .with("samples", wanted);
     }
 
     /// The pause after a sample at this uptime.
@@ -50,7 +74,7 @@ final class Sampler implements AutoCloseable {
         return uptimeMillis < EARLY_MILLIS ? EARLY_INTERVAL_MILLIS : INTERVAL_MILLIS;
     }
 
-    private void run() {
+    private void takeSamples() {
         try {
             while (true) {
                 TimeUnit.MILLISECONDS.sleep(intervalMillis(previousMillis));

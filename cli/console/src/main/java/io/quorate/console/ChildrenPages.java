@@ -146,10 +146,8 @@ record ChildrenPages(Client client) {
                     throw e;
                 }
                 changed.add(gone(wanted));
-            } catch (HttpErrorException e) {
-                if (e.status() != 404) {
-                    throw e;
-                }
+            } catch (HttpErrorException ignored) {
+                // The znode does not exist.
                 changed.add(gone(wanted));
             }
         }

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads an exported file, one znode after another. Only the current znode is in memory. The caller closes the stream.
@@ -67,10 +68,7 @@ public final class ExportReader {
 
     /// Returns the root path of the znodes. It may come last in the file, so call this after reading all znodes.
     public String path() {
-        if (path == null) {
-            throw new IllegalStateException("the file was not read to its end");
-        }
-        return path;
+        return Objects.requireNonNull(path, "the file was not read to its end");
     }
 
     /// @return whether a znode begins

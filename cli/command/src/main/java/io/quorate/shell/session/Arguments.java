@@ -44,23 +44,17 @@ public final class Arguments {
 
     /// The same with at most `count` words.
     public Arguments firstWords(int count) {
-        Arguments shorter = copy();
-        shorter.words.subList(Math.min(count, words.size()), words.size()).clear();
+        Arguments shorter = new Arguments(command, currentZnode);
+        shorter.flags.putAll(flags);
+        shorter.words.addAll(words.subList(0, Math.min(count, words.size())));
         return shorter;
     }
 
     /// @param value empty for a flag that has none
     public Arguments with(String flag, String value) {
-        Arguments more = copy();
+        Arguments more = firstWords(count());
         more.flags.put(flag, value);
         return more;
-    }
-
-    private Arguments copy() {
-        Arguments copy = new Arguments(command, currentZnode);
-        copy.flags.putAll(flags);
-        copy.words.addAll(words);
-        return copy;
     }
 
     public boolean has(String flag) {

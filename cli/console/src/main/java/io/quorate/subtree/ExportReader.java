@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads an exported file, one znode after another. Only the current znode is in memory. The caller closes the stream.
@@ -28,11 +29,8 @@ public final class ExportReader {
         }
     }
 
-    /// @param maxZnodeBytes how much of the file one znode may take
-    /// @param strict whether a znode with an unknown field is an error
-    public record Options(long maxZnodeBytes, boolean strict) {}
-
-    private final Options options;
+    private final long maxZnodeBytes;
+    private final boolean strict;
     private final JsonParser in;
     private long znodeBytes;
     private boolean hasList;
@@ -43,8 +41,11 @@ public final class ExportReader {
     private @Nullable String commonTop;
 
     /// @param name of the file; unless it stands for YAML, the content tells the format
-    public ExportReader(InputStream file, String name, Options options) throws IOException {
-        this.options = options;
+    /// @param maxZnodeBytes how much of the file one znode may take
+    /// @param strict whether a znode with an unknown field is an error
+    public ExportReader(InputStream file, String name, long maxZnodeBytes, boolean strict) throws IOException {
+        this.maxZnodeBytes = maxZnodeBytes;
+        this.strict = strict;
         BufferedInputStream buffered = new BufferedInputStream(new Bounded(file));
         ExportFormat format =
                 ExportFormat.ofName(name) == ExportFormat.YAML ? ExportFormat.YAML : ExportFormat.ofContent(buffered);
@@ -67,10 +68,7 @@ public final class ExportReader {
 
     /// Returns the root path of the znodes. It may come last in the file, so call this after reading all znodes.
     public String path() {
-        if (path == null) {
-            throw new IllegalStateException("the file was not read to its end");
-        }
-        return path;
+        return Objects.requireNonNull(path, "the file was not read to its end");
     }
 
     /// @return whether a znode begins
@@ -118,7 +116,7 @@ public final class ExportReader {
                 case "acl" -> acl = readAcl();
                 case "counter" -> counter = in.getValueAsInt();
                 default -> {
-                    expect(!options.strict(), "path, data, base64, acl or counter");
+                    expect(!strict, "path, data, base64, acl or counter");
                     in.skipChildren();
                 }
             }
@@ -169,8 +167,8 @@ public final class ExportReader {
     }
 
     private void checkSize() throws ZnodeTooLargeException {
-        if (znodeBytes > options.maxZnodeBytes()) {
-            throw new ZnodeTooLargeException(options.maxZnodeBytes());
+        if (znodeBytes > maxZnodeBytes) {
+            throw new ZnodeTooLargeException(maxZnodeBytes);
         }
     }
 

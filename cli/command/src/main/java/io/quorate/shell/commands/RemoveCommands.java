@@ -5,13 +5,11 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
-import io.quorate.protocol.client.Request;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.MultiPipeline;
-import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeDeletion;
 import io.quorate.subtree.SubtreeWalk;
 import java.util.List;
@@ -55,13 +53,9 @@ final class RemoveCommands {
 
     private static int batch(Arguments arguments, ShellSession shell) {
         String size = arguments.value("b");
-        return size == null
-                ? MultiPipeline.DEFAULT_OPERATIONS
-                : Arguments.number(
-                        size,
-                        shell.isZkCli()
-                                ? "-b argument must be an int value"
-                                : "-b is \"" + size + "\"; expected a number of znodes");
+        return size == null || shell.isZkCli()
+                ? arguments.number("b", MultiPipeline.DEFAULT_OPERATIONS)
+                : Arguments.parseNumber(size, "-b is \"" + size + "\"; expected a number of znodes");
     }
 
     private static void remove(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -127,17 +121,14 @@ final class RemoveCommands {
         int batch = batch(arguments, shell);
         String top = arguments.path(0);
         Client client = shell.client();
-        List<String> paths = SubtreeWalk.pathsByLevel(client, top).reversed();
+        List<String> paths = SubtreeWalk.pathsByLevel(client, top);
         var multis = new MultiPipeline(
                 client, MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES, MultiPipeline.Handler.FAIL);
         try {
-            for (String path : paths) {
-                multis.add(new Request.Delete(path, Client.ANY_VERSION));
-            }
-            multis.finish();
+            multis.finish(SubtreeDeletion.requests(paths));
         } catch (RequestException e) {
             throw new CommandException(
-                    "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.of(e));
+                    "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.forZkCli(e));
         } finally {
             client.awaitEvents();
         }
@@ -145,12 +136,10 @@ final class RemoveCommands {
 
     private static void removeAll(String path, int batch, ShellSession shell) throws InterruptedException {
         refuseRoot(path);
-        Omissions omissions = new Omissions();
-        long deleted = SubtreeDeletion.delete(shell.client(), path, batch, omissions);
+        long deleted = SubtreeDeletion.delete(shell.client(), path, batch, shell.omissions());
         new Output(shell)
                 .done(
                         "Deleted " + Sentences.count(deleted, "znode"),
                         json -> json.text("path", path).number("deleted", deleted));
-        Failures.report(omissions);
     }
 }

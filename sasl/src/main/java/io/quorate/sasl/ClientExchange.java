@@ -5,8 +5,8 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// The client side of a SASL exchange.
-public final class ClientExchange implements Exchange {
+/// The client side of a SASL exchange. Not thread-safe.
+public final class ClientExchange implements AutoCloseable {
     private static final byte[] EMPTY = {};
 
     private final Login login;
@@ -20,23 +20,7 @@ public final class ClientExchange implements Exchange {
     /// @param principal the server's Kerberos principal, `service/host`
     /// @throws SaslException if the login lacks the credentials that the mechanism needs
     public static ClientExchange begin(Login login, Service service, String principal) throws SaslException {
-        var callbacks = new SaslCallbacks() {
-            @Override
-            String name(@Nullable String proposed) throws SaslException {
-                return userOf(login);
-            }
-
-            @Override
-            @Nullable
-            String password(@Nullable String name) {
-                return login.option("password");
-            }
-
-            @Override
-            String authorizedId(String authenticated) {
-                return authenticated;
-            }
-        };
+        var callbacks = new SaslCallbacks(user -> login.option("password"), name -> name);
         if (login.mechanism() == Mechanism.DIGEST_MD5) {
             String[] mechanisms = {Mechanism.DIGEST_MD5.saslName()};
             return new ClientExchange(
@@ -66,18 +50,26 @@ public final class ClientExchange implements Exchange {
         return first == null ? EMPTY : first;
     }
 
-    @Override
+    /// Evaluates a token from the server.
+    ///
+    /// @return the next token to send, which may be empty, or null if there is nothing to send
+    /// @throws SaslException if authentication fails
     public byte @Nullable [] evaluate(byte[] token) throws SaslException {
         return login.runAs(() -> client.evaluateChallenge(token));
     }
 
-    @Override
+    /// Whether this side expects no more tokens.
     public boolean isComplete() {
         return client.isComplete();
     }
 
+    /// Discards keys and passwords.
     @Override
     public void close() {
-        ServerExchange.dispose(client::dispose);
+        try {
+            client.dispose();
+        } catch (SaslException ignored) {
+            // There is nothing left to release.
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.sasl;
 
 import java.io.IOException;
+import java.util.function.Function;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.NameCallback;
@@ -11,39 +12,33 @@ import javax.security.sasl.RealmCallback;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the callbacks of Java's SASL mechanisms.
-abstract class SaslCallbacks implements CallbackHandler {
+///
+/// @param passwords returns the password of a user, or null if the user is unknown
+/// @param naming gives the authorized id of an authenticated principal. An id that the client requests is ignored
+record SaslCallbacks(Function<String, @Nullable String> passwords, Naming naming) implements CallbackHandler {
     @Override
     public void handle(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
-        String name = null;
+        String name = "";
         for (Callback callback : callbacks) {
             switch (callback) {
                 case NameCallback request -> {
-                    name = name(request.getDefaultName());
+                    // On both sides, the mechanism proposes the name of the client's user.
+                    name = request.getDefaultName();
                     request.setName(name);
                 }
                 case PasswordCallback request -> {
-                    String password = password(name);
+                    String password = passwords.apply(name);
                     if (password != null) {
                         request.setPassword(password.toCharArray());
                     }
                 }
                 case RealmCallback request -> request.setText(request.getDefaultText());
                 case AuthorizeCallback request -> {
-                    request.setAuthorizedID(authorizedId(request.getAuthenticationID()));
+                    request.setAuthorizedID(naming.of(request.getAuthenticationID()));
                     request.setAuthorized(true);
                 }
                 default -> throw new UnsupportedCallbackException(callback);
             }
         }
     }
-
-    /// @param proposed the mechanism's default name; on a server, the user name that the client sent
-    abstract String name(@Nullable String proposed) throws IOException;
-
-    /// Returns the password of a user, or null if the user is unknown.
-    abstract @Nullable String password(@Nullable String name);
-
-    /// Returns the authorized id for an authenticated `principal`. An authorization id requested by the client
-    /// is ignored.
-    abstract String authorizedId(String principal) throws IOException;
 }

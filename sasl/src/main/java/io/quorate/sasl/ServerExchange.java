@@ -1,14 +1,13 @@
 package io.quorate.sasl;
 
-import java.io.IOException;
 import java.util.Map;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/// The server side of a SASL exchange.
-public final class ServerExchange implements Exchange {
+/// The server side of a SASL exchange. Not thread-safe.
+public final class ServerExchange implements AutoCloseable {
     private final Login login;
     private final SaslServer server;
 
@@ -22,30 +21,7 @@ public final class ServerExchange implements Exchange {
     /// @throws SaslException if the mechanism is unavailable, or the Kerberos key is missing
     public static ServerExchange begin(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
             throws SaslException {
-        var callbacks = new SaslCallbacks() {
-            @Override
-            String name(@Nullable String proposed) throws IOException {
-                if (proposed == null) {
-                    throw new SaslException("the client sent no user name");
-                }
-                return proposed;
-            }
-
-            @Override
-            @Nullable
-            String password(@Nullable String name) {
-                if (name == null) {
-                    return null;
-                }
-                String password = extraPasswords.get(name);
-                return password == null ? login.passwordOf(name) : password;
-            }
-
-            @Override
-            String authorizedId(String principal) throws IOException {
-                return naming.of(principal);
-            }
-        };
+        var callbacks = new SaslCallbacks(user -> extraPasswords.getOrDefault(user, login.passwordOf(user)), naming);
         String principal = login.principal();
         if (principal == null) {
             return new ServerExchange(
@@ -60,12 +36,12 @@ public final class ServerExchange implements Exchange {
                         Mechanism.GSSAPI.saslName(), own.service(), own.host(), null, callbacks))));
     }
 
-    @Override
+    /// Evaluates a token from the client, like {@link ClientExchange#evaluate}.
     public byte @Nullable [] evaluate(byte[] token) throws SaslException {
         return login.runAs(() -> server.evaluateResponse(token));
     }
 
-    @Override
+    /// Whether the client is authenticated.
     public boolean isComplete() {
         return server.isComplete();
     }
@@ -75,18 +51,11 @@ public final class ServerExchange implements Exchange {
         return server.getAuthorizationID();
     }
 
+    /// Discards keys and passwords.
     @Override
     public void close() {
-        dispose(server::dispose);
-    }
-
-    interface Disposal {
-        void run() throws SaslException;
-    }
-
-    static void dispose(Disposal disposal) {
         try {
-            disposal.run();
+            server.dispose();
         } catch (SaslException ignored) {
             // There is nothing left to release.
         }

@@ -2,8 +2,8 @@
 /// and among the servers of an ensemble. As in ZooKeeper, a process gets its credentials from a section of its
 /// JAAS configuration: see {@link Login}.
 ///
-/// An {@link Exchange} only evaluates tokens; the caller transports them. A Kerberos exchange may read files
-/// and contact the KDC, so it must not run on an event loop.
+/// {@link ClientExchange} and {@link ServerExchange} only evaluate tokens; the caller transports them. A Kerberos
+/// exchange may read files and contact the KDC, so it must not run on an event loop.
 ///
 /// Note that ACLs do not use the authenticated principal directly. {@link PrincipalNames} maps it to a user
 /// name.

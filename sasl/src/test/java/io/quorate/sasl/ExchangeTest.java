@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.callback.NameCallback;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -135,20 +138,13 @@ final class ExchangeTest {
     private static String authenticateAs(
             String wanted, String name, String password, Map<String, String> users, UnaryOperator<String> change)
             throws Exception {
-        SaslCallbacks callbacks = new SaslCallbacks() {
-            @Override
-            String name(@Nullable String proposed) {
-                return name;
-            }
-
-            @Override
-            String password(@Nullable String ignored) {
-                return password;
-            }
-
-            @Override
-            String authorizedId(String principal) {
-                return principal;
+        var usual = new SaslCallbacks(ignored -> password, principal -> principal);
+        CallbackHandler callbacks = requests -> {
+            usual.handle(requests);
+            for (Callback request : requests) {
+                if (request instanceof NameCallback user) {
+                    user.setName(name);
+                }
             }
         };
         SaslClient client = Sasl.createSaslClient(

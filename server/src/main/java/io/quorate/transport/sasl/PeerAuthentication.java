@@ -3,14 +3,10 @@ package io.quorate.transport.sasl;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import io.quorate.sasl.ClientExchange;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.Naming;
-import io.quorate.sasl.ServerExchange;
-import io.quorate.sasl.Service;
 import java.net.InetSocketAddress;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +37,8 @@ public record PeerAuthentication(
     ///
     /// @param preamble finds the end of the bytes that precede SASL
     public void accept(Channel channel, Preamble preamble, Consumer<String> onRejected) {
-        Login login = serverLogin;
-        if (login != null) {
-            channel.pipeline()
-                    .addLast(new SaslServerHandler(
-                            () -> ServerExchange.begin(login, Service.PEERS, Map.of(), naming),
-                            required,
-                            preamble,
-                            onRejected));
+        if (serverLogin != null) {
+            channel.pipeline().addLast(new SaslServerHandler(serverLogin, naming, required, preamble, onRejected));
         }
     }
 
@@ -56,17 +46,13 @@ public record PeerAuthentication(
     ///
     /// @return completes when the peer has accepted this server; null if SASL is disabled
     public @Nullable Future<Channel> onDialed(Channel channel) {
-        Login login = clientLogin;
-        if (login == null) {
+        if (clientLogin == null) {
             return null;
         }
         String host = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getHostString() : "";
+        String peer = principal.replace(HOST, host.toLowerCase(Locale.ROOT));
         Promise<Channel> authenticated = channel.eventLoop().newPromise();
-        channel.pipeline()
-                .addLast(new SaslClientHandler(
-                        () -> ClientExchange.begin(
-                                login, Service.PEERS, principal.replace(HOST, host.toLowerCase(Locale.ROOT))),
-                        authenticated));
+        channel.pipeline().addLast(new SaslClientHandler(clientLogin, peer, authenticated));
         return authenticated;
     }
 }

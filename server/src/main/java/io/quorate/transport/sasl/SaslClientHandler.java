@@ -6,40 +6,38 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Promise;
 import io.quorate.sasl.ClientExchange;
+import io.quorate.sasl.Login;
+import io.quorate.sasl.Service;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// The dialing side of SASL between servers. It completes when the peer reports success, and passes later input
 /// to the next handlers.
 final class SaslClientHandler extends ByteToMessageDecoder {
-    private final SaslStep.Action<ClientExchange> exchangeFactory;
+    private final Login login;
+    private final String principal;
     private final Promise<Channel> authenticated;
-    private ClientExchange exchange;
+    private volatile ClientExchange exchange;
     private boolean busy;
 
+    /// @param principal the Kerberos principal of the peer
     @SuppressWarnings("NullAway.Init") // the exchange begins when this is added, before anything is read
-    SaslClientHandler(SaslStep.Action<ClientExchange> exchangeFactory, Promise<Channel> authenticated) {
-        this.exchangeFactory = exchangeFactory;
+    SaslClientHandler(Login login, String principal, Promise<Channel> authenticated) {
+        this.login = login;
+        this.principal = principal;
         this.authenticated = authenticated;
     }
 
-    /// The result of a step: the token to send next.
-    private record Outcome(ClientExchange exchange, byte @Nullable [] token) {}
-
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        SaslStep.run(
-                context.channel(),
-                () -> {
-                    ClientExchange begun = exchangeFactory.run();
-                    return new Outcome(begun, begun.initialToken());
-                },
-                opening -> {
-                    exchange = opening.exchange();
-                    send(context, opening.token());
-                },
-                failure -> fail(context, failure));
+        SaslStep.run(context.channel(), this::begin, token -> send(context, token), failure -> fail(context, failure));
+    }
+
+    private byte[] begin() throws SaslException {
+        exchange = ClientExchange.begin(login, Service.PEERS, principal);
+        return exchange.initialToken();
     }
 
     private void send(ChannelHandlerContext context, byte @Nullable [] token) {
@@ -52,56 +50,47 @@ final class SaslClientHandler extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        SaslPacket packet = busy || authenticated.isDone() ? null : SaslPacket.read(in);
+        if (busy || authenticated.isDone()) {
+            return;
+        }
+        SaslPacket packet = SaslPacket.read(in);
         if (packet == null) {
-            if (!busy && !authenticated.isDone()) {
-                context.read();
-            }
+            context.read();
             return;
         }
         switch (packet.status()) {
-            case ERROR ->
-                fail(
-                        context,
-                        new SaslException("SASL authentication failed: the peer rejected this server's credentials"));
+            case ERROR -> fail(context, failure("the peer rejected this server's credentials"));
             case SUCCESS -> succeed(context, packet.token());
-            case IN_PROGRESS -> {
-                busy = true;
-                SaslStep.run(
-                        context.channel(),
-                        () -> new Outcome(exchange, exchange.evaluate(packet.token())),
-                        outcome -> send(context, outcome.token()),
-                        failure -> fail(context, failure));
-            }
+            case IN_PROGRESS -> evaluate(context, packet.token(), next -> send(context, next));
         }
+    }
+
+    private void evaluate(ChannelHandlerContext context, byte[] token, Consumer<byte @Nullable []> onEvaluated) {
+        busy = true;
+        SaslStep.run(context.channel(), () -> exchange.evaluate(token), onEvaluated, failure -> fail(context, failure));
     }
 
     private void succeed(ChannelHandlerContext context, byte[] token) {
         if (exchange.isComplete()) {
             finish(context);
-            return;
+        } else {
+            evaluate(context, token, ignored -> finish(context));
         }
-        busy = true;
-        SaslStep.run(
-                context.channel(),
-                () -> new Outcome(exchange, exchange.evaluate(token)),
-                ignored -> {
-                    if (exchange.isComplete()) {
-                        finish(context);
-                    } else {
-                        fail(
-                                context,
-                                new SaslException("SASL authentication failed: the peer reported success too early"));
-                    }
-                },
-                failure -> fail(context, failure));
     }
 
     private void finish(ChannelHandlerContext context) {
+        if (!exchange.isComplete()) {
+            fail(context, failure("the peer reported success too early"));
+            return;
+        }
         exchange.close();
         // Completing the promise adds the next handler. Removing this one then passes it the buffered input.
         authenticated.trySuccess(context.channel());
         context.pipeline().remove(this);
+    }
+
+    private static SaslException failure(String reason) {
+        return new SaslException("SASL authentication failed: " + reason);
     }
 
     private void fail(ChannelHandlerContext context, Throwable failure) {
@@ -111,7 +100,7 @@ final class SaslClientHandler extends ByteToMessageDecoder {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        authenticated.tryFailure(new SaslException("SASL authentication failed: the peer closed the connection"));
+        authenticated.tryFailure(failure("the peer closed the connection"));
         context.fireChannelInactive();
     }
 

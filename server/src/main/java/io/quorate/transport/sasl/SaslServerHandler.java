@@ -3,8 +3,13 @@ package io.quorate.transport.sasl;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.quorate.sasl.Login;
+import io.quorate.sasl.Naming;
 import io.quorate.sasl.ServerExchange;
+import io.quorate.sasl.Service;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,30 +18,25 @@ import org.jspecify.annotations.Nullable;
 final class SaslServerHandler extends ByteToMessageDecoder {
     private static final int MAX_ROUNDS = 5;
 
-    private final SaslStep.Action<ServerExchange> exchangeFactory;
+    private final Login login;
+    private final Naming naming;
     private final boolean required;
     private final Preamble preamble;
     private final Consumer<String> onRejected;
-    private @Nullable ServerExchange exchange;
+    private volatile @Nullable ServerExchange exchange;
     private int rounds;
     private boolean busy;
     private boolean done;
 
     /// @param required whether peers that do not authenticate are rejected
     /// @param onRejected receives the reason for a rejection
-    SaslServerHandler(
-            SaslStep.Action<ServerExchange> exchangeFactory,
-            boolean required,
-            Preamble preamble,
-            Consumer<String> onRejected) {
-        this.exchangeFactory = exchangeFactory;
+    SaslServerHandler(Login login, Naming naming, boolean required, Preamble preamble, Consumer<String> onRejected) {
+        this.login = login;
+        this.naming = naming;
         this.required = required;
         this.preamble = preamble;
         this.onRejected = onRejected;
     }
-
-    /// The result of a step: the token to send next.
-    private record Outcome(ServerExchange exchange, byte @Nullable [] token) {}
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -87,25 +87,26 @@ final class SaslServerHandler extends ByteToMessageDecoder {
         SaslStep.run(
                 context.channel(),
                 () -> {
-                    ServerExchange known = exchange == null ? exchangeFactory.run() : exchange;
-                    return new Outcome(known, known.evaluate(token));
+                    if (exchange == null) {
+                        exchange = ServerExchange.begin(login, Service.PEERS, Map.of(), naming);
+                    }
+                    return exchange.evaluate(token);
                 },
-                outcome -> answer(context, outcome),
+                next -> answer(context, Objects.requireNonNull(exchange), next),
                 failure -> fail(context, String.valueOf(failure.getMessage())));
     }
 
-    private void answer(ChannelHandlerContext context, Outcome outcome) {
+    private void answer(ChannelHandlerContext context, ServerExchange current, byte @Nullable [] token) {
         busy = false;
-        exchange = outcome.exchange();
-        if (outcome.exchange().isComplete()) {
+        if (current.isComplete()) {
             done = true;
-            send(context, SaslPacket.Status.SUCCESS, outcome.token());
-            outcome.exchange().close();
+            send(context, SaslPacket.Status.SUCCESS, token);
+            current.close();
             context.pipeline().remove(this);
         } else if (++rounds > MAX_ROUNDS) {
             fail(context, "SASL authentication did not complete within " + MAX_ROUNDS + " rounds");
         } else {
-            send(context, SaslPacket.Status.IN_PROGRESS, outcome.token());
+            send(context, SaslPacket.Status.IN_PROGRESS, token);
         }
     }
 

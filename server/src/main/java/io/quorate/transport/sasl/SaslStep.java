@@ -3,21 +3,24 @@ package io.quorate.transport.sasl;
 import io.netty.channel.Channel;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one step of a SASL exchange outside the event loop, since it may be slow.
 final class SaslStep {
     private SaslStep() {}
 
-    interface Action<T> {
-        T run() throws SaslException;
+    interface Action {
+        /// Returns the token to send next; null if there is none.
+        byte @Nullable [] run() throws SaslException;
     }
 
     /// Calls exactly one of the two callbacks, on the event loop of `channel`.
-    static <T> void run(Channel channel, Action<T> action, Consumer<T> onSuccess, Consumer<SaslException> onFailure) {
+    static void run(
+            Channel channel, Action action, Consumer<byte @Nullable []> onSuccess, Consumer<SaslException> onFailure) {
         Thread.ofVirtual().name("sasl").start(() -> {
             try {
-                T outcome = action.run();
-                channel.eventLoop().execute(() -> onSuccess.accept(outcome));
+                byte[] token = action.run();
+                channel.eventLoop().execute(() -> onSuccess.accept(token));
             } catch (SaslException e) {
                 channel.eventLoop().execute(() -> onFailure.accept(e));
             }

@@ -10,7 +10,7 @@ import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.audit.AuditLog;
-import io.quorate.transport.LogRateLimit;
+import io.quorate.transport.LimitedLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +29,11 @@ public final class ReplicaLogger {
 
     private static final int LINES_PER_SECOND = 20;
 
-    private final LimitedLog expiries = new LimitedLog(LOG::info, "Expired {} more sessions");
-    private final LimitedLog deletions = new LimitedLog(LOG::info, "... and {} more candidates");
-    private final LimitedLog quotas = new LimitedLog(LOG::warn, "... and {} more exceeded quotas");
-    private final LimitedLog warnings = new LimitedLog(LOG::warn, "... and {} more warnings");
-    private final LimitedLog electionSteps = new LimitedLog(LOG::info, "... and {} more lines like these");
+    private final LimitedLog expiries = limited(LOG::info, "Expired {} more sessions");
+    private final LimitedLog deletions = limited(LOG::info, "... and {} more candidates");
+    private final LimitedLog quotas = limited(LOG::warn, "... and {} more exceeded quotas");
+    private final LimitedLog warnings = limited(LOG::warn, "... and {} more warnings");
+    private final LimitedLog electionSteps = limited(LOG::info, "... and {} more lines like these");
     private final Measurements measurements;
     private final @Nullable AuditLog audit;
     private final RecentEvents recentEvents;
@@ -72,7 +72,7 @@ public final class ReplicaLogger {
             case Effect.Reconfigured(var config) ->
                 LOG.info("The configuration is now {}", config.text().replace('\n', ' '));
             case Effect.ElectionProgress(Sentence sentence) -> {
-                if (electionSteps.allows()) {
+                if (electionSteps.allows(System.nanoTime())) {
                     ELECTION.info("{}", sentence);
                     recentEvents.onElectionStep(sentence);
                 }
@@ -145,20 +145,7 @@ public final class ReplicaLogger {
         return Invariant.requireNonNull(audit, "got an audit report, but the audit log is disabled");
     }
 
-    /// One kind of lines that clients can cause at will.
-    private record LimitedLog(BiConsumer<String, Object[]> sink, String summary, LogRateLimit limit) {
-        LimitedLog(BiConsumer<String, Object[]> sink, String summary) {
-            this(sink, summary, new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1)));
-        }
-
-        boolean allows() {
-            return limit.allows(System.nanoTime(), count -> sink.accept(summary, new Object[] {count}));
-        }
-
-        void log(String format, Object... arguments) {
-            if (allows()) {
-                sink.accept(format, arguments);
-            }
-        }
+    private static LimitedLog limited(BiConsumer<String, Object[]> sink, String summary) {
+        return new LimitedLog(sink, summary, LINES_PER_SECOND, Duration.ofSeconds(1));
     }
 }

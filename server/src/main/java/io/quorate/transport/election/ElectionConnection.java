@@ -116,7 +116,7 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
             notification = ElectionCodec.read(body);
         } catch (MalformedException e) {
             port.warnings()
-                    .warn(
+                    .log(
                             "Ignored a malformed election notification from server {}: {}",
                             from.peer(),
                             String.valueOf(e.getMessage()));
@@ -131,7 +131,7 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
             closed = true;
             ElectionPeer from = peer;
             String remote = from == null ? String.valueOf(channel.remoteAddress()) : "server " + from.peer();
-            port.warnings().warn("Closing the election connection with {}: {}", remote, reason);
+            port.warnings().log("Closing the election connection with {}: {}", remote, reason);
             var unused = channel.close();
         }
     }

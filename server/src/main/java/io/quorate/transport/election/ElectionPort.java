@@ -14,7 +14,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Event;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.Inbox;
-import io.quorate.transport.LimitedWarnings;
+import io.quorate.transport.LimitedLog;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.PortUnavailableException;
@@ -57,7 +57,7 @@ public final class ElectionPort implements AutoCloseable {
     private final EventLoop loop = loops.next();
     private final Map<ServerId, ElectionPeer> peers = new HashMap<>();
     private Map<ServerId, List<InetSocketAddress>> members = Map.of();
-    private final LimitedWarnings warnings = new LimitedWarnings(LOG);
+    private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
     private int awaitingHello;
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
@@ -192,7 +192,7 @@ public final class ElectionPort implements AutoCloseable {
                 .accept(
                         channel,
                         ElectionPort::helloBytes,
-                        reason -> warnings.warn(
+                        reason -> warnings.log(
                                 "Refused the election connection from {}: {}", channel.remoteAddress(), reason));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
@@ -212,7 +212,7 @@ public final class ElectionPort implements AutoCloseable {
     ElectionPeer onHello(ElectionCodec.Hello from, Channel channel) {
         ServerId peer = from.server();
         if (peer.equals(settings.self())) {
-            warnings.warn(
+            warnings.log(
                     "{} identifies as server {}, which is this server's id: two servers have the same id",
                     channel.remoteAddress(),
                     peer);
@@ -226,12 +226,12 @@ public final class ElectionPort implements AutoCloseable {
                                 .toList());
             } else if (!members.isEmpty()) {
                 // A starting server listens before it has the members, and dials them then.
-                warnings.warn("Server {} at {} is not in the configuration", peer, channel.remoteAddress());
+                warnings.log("Server {} at {} is not in the configuration", peer, channel.remoteAddress());
             }
             return null;
         }
         if (!members.containsKey(peer) && unconfigured() >= MAX_UNCONFIGURED) {
-            warnings.warn("Too many servers that are not in the configuration; refused {}", channel.remoteAddress());
+            warnings.log("Too many servers that are not in the configuration; refused {}", channel.remoteAddress());
             return null;
         }
         ElectionPeer known = peerOf(peer);
@@ -287,7 +287,7 @@ public final class ElectionPort implements AutoCloseable {
         return inbox;
     }
 
-    LimitedWarnings warnings() {
+    LimitedLog warnings() {
         return warnings;
     }
 

@@ -149,7 +149,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     private void close(String reason) {
         if (!closed) {
             port.warnings()
-                    .warn(
+                    .log(
                             "Dropping the link to {}: {}",
                             String.valueOf(channel == null ? "an unconnected peer" : channel.remoteAddress()),
                             reason);

@@ -10,7 +10,7 @@ import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.Inbox;
-import io.quorate.transport.LimitedWarnings;
+import io.quorate.transport.LimitedLog;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
@@ -49,7 +49,7 @@ public final class QuorumPort implements AutoCloseable {
     private final AtomicLong lastAccepted = new AtomicLong();
     private final List<Link> pendingLinks = new ArrayList<>();
 
-    private final LimitedWarnings warnings = new LimitedWarnings(LOG);
+    private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
     private List<PeerListener> learnerListeners;
     private List<PeerListener> observerListeners;
 
@@ -234,7 +234,7 @@ public final class QuorumPort implements AutoCloseable {
         if (accepting && links.size() <= settings.maxLearners()) {
             link.accepted(channel);
         } else {
-            warnings.warn(
+            warnings.log(
                     "Refused a learner at {}: {}",
                     channel.remoteAddress(),
                     accepting ? "too many learners" : "this server is not accepting learners");
@@ -284,7 +284,7 @@ public final class QuorumPort implements AutoCloseable {
         return inbox;
     }
 
-    LimitedWarnings warnings() {
+    LimitedLog warnings() {
         return warnings;
     }
 

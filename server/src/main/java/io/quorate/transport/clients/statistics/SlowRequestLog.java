@@ -1,14 +1,14 @@
 package io.quorate.transport.clients.statistics;
 
 import io.quorate.metrics.LongPaths;
-import io.quorate.transport.LimitedWarnings;
+import io.quorate.transport.LimitedLog;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /// Logs slow requests with their session and client address.
 public final class SlowRequestLog {
-    private final LimitedWarnings warnings = new LimitedWarnings(LoggerFactory.getLogger("io.quorate.SlowRequest"));
+    private final LimitedLog warnings = LimitedLog.ofWarnings(LoggerFactory.getLogger("io.quorate.SlowRequest"));
     private volatile long limitNanos;
 
     private volatile Consumer<SlowRequest> listener = ignored -> {};
@@ -33,7 +33,7 @@ public final class SlowRequestLog {
 
     public void add(SlowRequest slow) {
         String path = slow.request().path();
-        warnings.warn(
+        warnings.log(
                 "{}{} took {} ms, for session {} at {}",
                 slow.request().op(),
                 path == null ? "" : " of " + LongPaths.shortened(path),

@@ -1,10 +1,10 @@
 package io.quorate.transport;
 
-import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /// Creates and stops event loop groups. Ports have separate groups, so that load on one does not block another.
@@ -19,7 +19,7 @@ public final class EventLoops {
     /// Runs `work` on `loop`.
     ///
     /// @return false if the loop has shut down; `work` is then dropped, and the loop's connections are closed
-    public static boolean execute(EventLoop loop, Runnable work) {
+    public static boolean execute(ScheduledExecutorService loop, Runnable work) {
         try {
             loop.execute(work);
             return true;
@@ -29,12 +29,12 @@ public final class EventLoops {
     }
 
     /// Runs `work` on `loop` after its next poll of the sockets. Does nothing if the loop has shut down.
-    public static void executeNextIteration(EventLoop loop, Runnable work) {
+    public static void executeNextIteration(ScheduledExecutorService loop, Runnable work) {
         schedule(loop, 0, work);
     }
 
     /// Runs `work` on `loop` after a delay. Does nothing if the loop has shut down.
-    static void schedule(EventLoop loop, long nanos, Runnable work) {
+    public static void schedule(ScheduledExecutorService loop, long nanos, Runnable work) {
         try {
             var unused = loop.schedule(work, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ignored) {

@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import java.util.concurrent.ScheduledExecutorService;
 
 /// The event loops for the replica and for the sockets of clients and learners. The learners' connections are on
 /// the replica's loop, so an acknowledgement is counted without a thread switch.
@@ -19,14 +20,12 @@ public final class SocketLoops implements AutoCloseable {
     private final EventLoopGroup replicaGroup;
 
     private final EventLoop replica;
-    private final ReplicaEventLoop replicaLoop;
 
     /// @param threads the number of loops that serve clients
     public SocketLoops(int threads) {
         clients = EventLoops.named("sockets", threads);
         replicaGroup = threads < MIN_LOOPS_FOR_OWN_REPLICA_LOOP ? clients : EventLoops.named("replica", 1);
         replica = (EventLoop) replicaGroup.iterator().next();
-        replicaLoop = new ReplicaEventLoop(replica);
     }
 
     /// Serves clients with half of the processors, from 1 to 8, and leaves the rest to other threads.
@@ -34,8 +33,9 @@ public final class SocketLoops implements AutoCloseable {
         return new SocketLoops(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8));
     }
 
-    public ReplicaEventLoop replicaLoop() {
-        return replicaLoop;
+    /// The loop that the replica runs on. Each iteration first polls the sockets and then runs the queued tasks.
+    public ScheduledExecutorService replicaLoop() {
+        return replica;
     }
 
     public EventLoopGroup forClients() {

@@ -227,10 +227,7 @@ public final class EventInbox implements Inbox {
     }
 
     /// Whether the consumer must call {@link #take} again. If false, the next event triggers the wake-up callback.
-    boolean hasMore() {
-        return hasMore(true);
-    }
-
+    ///
     /// @param ofClients whether the consumer currently accepts client events
     boolean hasMore(boolean ofClients) {
         lock.lock();

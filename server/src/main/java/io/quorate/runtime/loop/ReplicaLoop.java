@@ -8,12 +8,13 @@ import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.ReplicaAccess;
-import io.quorate.transport.ReplicaEventLoop;
+import io.quorate.transport.EventLoops;
 import io.quorate.tree.Tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Replica replica;
-    private final ReplicaEventLoop eventLoop;
+    private final ScheduledExecutorService eventLoop;
     private final EventInbox inbox;
     private final EffectExecutor executor;
     private final LiveServerStats stats;
@@ -50,7 +51,7 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     public ReplicaLoop(
             Replica replica,
-            ReplicaEventLoop eventLoop,
+            ScheduledExecutorService eventLoop,
             EventInbox inbox,
             EffectExecutor executor,
             LiveServerStats stats,
@@ -66,13 +67,15 @@ public final class ReplicaLoop implements ReplicaAccess {
     }
 
     public void start() {
-        eventLoop.execute(() -> guarded(() -> {
-            long nowNanos = System.nanoTime();
-            replica.start(new Event.Tick(nowNanos, System.currentTimeMillis()), effects);
-            finishBatch();
-            scheduleWakeUp();
-            inbox.setWakeUp(() -> eventLoop.execute(this::runIteration));
-        }));
+        EventLoops.execute(
+                eventLoop,
+                () -> guarded(() -> {
+                    long nowNanos = System.nanoTime();
+                    replica.start(new Event.Tick(nowNanos, System.currentTimeMillis()), effects);
+                    finishBatch();
+                    scheduleWakeUp();
+                    inbox.setWakeUp(() -> EventLoops.execute(eventLoop, this::runIteration));
+                }));
     }
 
     @Override
@@ -83,7 +86,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     @Override
     public <T> @Nullable T ask(Function<Replica, T> query) {
         CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
-        eventLoop.execute(() -> answer.complete(stopped ? null : query.apply(replica)));
+        EventLoops.execute(eventLoop, () -> answer.complete(stopped ? null : query.apply(replica)));
         return answer.completeOnTimeout(null, QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
@@ -92,7 +95,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     public void stop() throws InterruptedException {
         inbox.close();
         CountDownLatch done = new CountDownLatch(1);
-        eventLoop.execute(() -> {
+        EventLoops.execute(eventLoop, () -> {
             while (!stopped && (inbox.hasMore(takesRequests()) || executor.wakeAtNanos() != Long.MAX_VALUE)) {
                 guarded(this::work);
             }
@@ -105,7 +108,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     private void runIteration() {
         guarded(this::work);
         if (!stopped && inbox.hasMore(takesRequests())) {
-            eventLoop.executeNextIteration(this::runIteration);
+            EventLoops.executeNextIteration(eventLoop, this::runIteration);
         }
     }
 
@@ -169,7 +172,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         long wake = Math.min(replica.wakeAtNanos(), executor.wakeAtNanos());
         if (wake < wakeUpNanos) {
             wakeUpNanos = wake;
-            eventLoop.schedule(wake - System.nanoTime(), () -> {
+            EventLoops.schedule(eventLoop, wake - System.nanoTime(), () -> {
                 if (wakeUpNanos == wake) {
                     wakeUpNanos = Long.MAX_VALUE;
                     runIteration();

@@ -72,7 +72,7 @@ final class EventInboxTest {
         inbox.postTurn(new ArrayDeque<>(List.of(request(LOUD, 3))));
 
         assertThat(inbox.take(10)).containsExactly(request(LOUD, 2), request(LOUD, 3), request(QUIET, 1));
-        assertThat(inbox.hasMore()).isFalse();
+        assertThat(inbox.hasMore(true)).isFalse();
     }
 
     @Test
@@ -120,7 +120,7 @@ final class EventInboxTest {
 
         assertThat(inbox.take(10)).containsExactly(request(LOUD, 1));
         assertThat(inbox.take(10)).isEmpty();
-        assertThat(inbox.hasMore()).isFalse();
+        assertThat(inbox.hasMore(true)).isFalse();
     }
 
     @Test
@@ -132,13 +132,13 @@ final class EventInboxTest {
         assertThat(rings).hasSize(1);
 
         assertThat(inbox.take(1)).hasSize(1);
-        assertThat(inbox.hasMore()).isTrue();
+        assertThat(inbox.hasMore(true)).isTrue();
         assertThat(inbox.take(1)).hasSize(1);
         inbox.post(request(LOUD, 3));
         assertThat(rings).hasSize(1);
 
         assertThat(inbox.take(1)).hasSize(1);
-        assertThat(inbox.hasMore()).isFalse();
+        assertThat(inbox.hasMore(true)).isFalse();
         inbox.post(request(LOUD, 4));
         assertThat(rings).hasSize(2);
     }

@@ -60,7 +60,7 @@ public final class ClientPorts {
         }
         int port = listen(config.clients().host(), config.clients().port(), clients.defaultPort());
         int securePort = NONE;
-        if (tls != null && secure != Encryption.NONE) {
+        if (tls != null && secure.certificates() != null) {
             ListeningPort listener = clients.port(secure);
             securePort = listen(tls.host(), tls.port(), listener);
             secureListener = listener;

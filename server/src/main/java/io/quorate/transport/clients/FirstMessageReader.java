@@ -11,15 +11,9 @@ import io.quorate.transport.tls.Encryption;
 
 /// Reads the first message of a client: a session handshake or a four-letter word. Runs on the connection's
 /// event loop.
-final class FirstMessageReader {
+record FirstMessageReader(ClientListener listener) {
     /// Far more than any handshake needs. The limit is low because the client is still anonymous.
     private static final int MAX_HANDSHAKE_BYTES = 64 << 10;
-
-    private final ClientListener listener;
-
-    FirstMessageReader(ClientListener listener) {
-        this.listener = listener;
-    }
 
     /// Returns whether a complete handshake was consumed.
     boolean read(ClientConnection connection, IncomingFrames incoming) {

@@ -10,12 +10,7 @@ import io.quorate.transport.clients.statistics.CloseReason;
 
 /// Reads the requests of a session, frame by frame, while the global limits allow it. Runs on the connection's
 /// event loop.
-final class RequestReader {
-    private final ClientListener listener;
-
-    RequestReader(ClientListener listener) {
-        this.listener = listener;
-    }
+record RequestReader(ClientListener listener) {
 
     /// Returns whether a complete request was consumed.
     boolean read(ClientConnection connection, IncomingFrames incoming) {

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The TLS mode of a port. It adds TLS at the front of a channel's pipeline, so the protocol handlers see only
 /// plain bytes.
-public final class Encryption {
+///
+/// @param certificates null for {@link #NONE}
+public record Encryption(@Nullable Certificates certificates, boolean alsoPlain, boolean dialsPlain) {
     public static final Encryption NONE = new Encryption(null, false, false);
 
     /// The type of a TLS handshake record. No frame and no four-letter word starts with this byte.
@@ -31,16 +33,6 @@ public final class Encryption {
     private static final Executor HANDSHAKE_EXECUTOR =
             work -> Thread.ofVirtual().name("handshake").start(work);
 
-    private final @Nullable Certificates certificates;
-    private final boolean alsoPlain;
-    private final boolean dialsPlain;
-
-    private Encryption(@Nullable Certificates certificates, boolean alsoPlain, boolean dialsPlain) {
-        this.certificates = certificates;
-        this.alsoPlain = alsoPlain;
-        this.dialsPlain = dialsPlain;
-    }
-
     public static Encryption required(Certificates certificates) {
         return new Encryption(certificates, false, false);
     }
@@ -50,11 +42,6 @@ public final class Encryption {
     /// @param dialPlain whether this server dials without TLS
     public Encryption orPlain(boolean dialPlain) {
         return new Encryption(certificates, true, dialPlain);
-    }
-
-    /// Null for {@link #NONE}.
-    public @Nullable Certificates certificates() {
-        return certificates;
     }
 
     /// Sets up TLS on an accepted connection.

@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// encrypted PKCS #8  SEQUENCE { SEQUENCE { cipher }, OCTET STRING }
 /// public key         SEQUENCE { algorithm, BIT STRING }
 /// ```
-final class PemKey {
+///
+/// @param dekInfo the header of OpenSSL's traditional encryption, `CIPHER,IV`; null without it
+record PemKey(byte[] der, @Nullable String dekInfo) {
     private static final byte SEQUENCE = 0x30;
     private static final byte OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
@@ -43,15 +45,6 @@ final class PemKey {
     private static final int LONG_FORM = 0x80;
 
     private static final int SALT_BYTES = 8;
-
-    private final byte[] der;
-    private final @Nullable String dekInfo;
-
-    /// @param dekInfo the header of OpenSSL's traditional encryption, `CIPHER,IV`; null without it
-    PemKey(byte[] der, @Nullable String dekInfo) {
-        this.der = der;
-        this.dekInfo = dekInfo;
-    }
 
     /// A key that is not encrypted ignores the password.
     PemKey decrypted(char[] password) throws GeneralSecurityException {

@@ -13,19 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The bytes and the password of a store at one moment. A renewal is detected by content, not by modification
 /// time, since Kubernetes swaps whole directories behind a symbolic link.
-final class StoreContent {
+///
+/// @param bytes not a copy; callers must not modify it
+/// @param password empty if there is none
+record StoreContent(KeyFile file, byte[] bytes, String password) {
     /// For comparison, the JDK's `cacerts` has about 200 KB.
     private static final int MAX_BYTES = 16 << 20;
-
-    private final KeyFile file;
-    private final byte[] bytes;
-    private final String password;
-
-    private StoreContent(KeyFile file, byte[] bytes, String password) {
-        this.file = file;
-        this.bytes = bytes;
-        this.password = password;
-    }
 
     static StoreContent read(KeyFile file) throws UnusableKeysException {
         byte[] bytes = file.form() == KeyFile.Form.PEM && Files.isDirectory(file.path())
@@ -64,20 +57,6 @@ final class StoreContent {
         }
     }
 
-    KeyFile file() {
-        return file;
-    }
-
-    /// Not a copy; callers must not modify it.
-    byte[] bytes() {
-        return bytes;
-    }
-
-    /// Empty if there is no password.
-    String password() {
-        return password;
-    }
-
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof StoreContent content
@@ -89,5 +68,11 @@ final class StoreContent {
     @Override
     public int hashCode() {
         return Objects.hash(file, Arrays.hashCode(bytes), password);
+    }
+
+    /// Omits the password.
+    @Override
+    public String toString() {
+        return file.toString();
     }
 }

@@ -36,7 +36,7 @@ final class ElectionWithZooKeeperTest {
         Mailbox mailbox = new Mailbox();
         InetSocketAddress stockAddress = Loopback.vacant();
         try (ElectionPort port = RawPeer.port(SELF, mailbox, Loopback.ANY_PORT)) {
-            InetSocketAddress own = Loopback.at(port.start());
+            InetSocketAddress own = Loopback.at(port.awaitBound());
             port.setMembers(Map.of(new ServerId(stock), List.of(stockAddress)));
 
             QuorumPeer peer = stockPeer(stock, stockAddress, own, directory);

@@ -28,7 +28,7 @@ final class MovingPortsTest extends QuorumPortFixture {
         InetSocketAddress early = Loopback.vacant();
         try (ServerSocket _ = new ServerSocket(late.getPort(), 1, late.getAddress())) {
             ElectionPort two = opened.add(RawPeer.port(2, mailbox, UNKNOWN, late, early));
-            assertThat(two.start()).isEqualTo(early.getPort());
+            assertThat(two.awaitBound()).isEqualTo(early.getPort());
             assertReachable(mailbox, early);
         }
         assertReachable(mailbox, late);
@@ -50,7 +50,7 @@ final class MovingPortsTest extends QuorumPortFixture {
         other.notify(new ServerId(2), notification(1));
         assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(1));
 
-        two.listenAt(List.of(after), List.of());
+        RawPeer.listenAt(two, after);
         assertThat(Loopback.accepts(before.getPort())).isFalse();
         other.setMembers(Map.of(new ServerId(2), List.of(after)));
         other.notify(new ServerId(2), notification(2));
@@ -71,7 +71,7 @@ final class MovingPortsTest extends QuorumPortFixture {
         two.setMembers(Map.of(new ServerId(id), List.of(before)));
         two.notify(new ServerId(id), notification(5));
         two.setMembers(Map.of(new ServerId(id), List.of(Loopback.vacant())));
-        two.listenAt(List.of(Loopback.vacant()), List.of());
+        RawPeer.listenAt(two, Loopback.vacant());
 
         Mailbox mailbox = new Mailbox();
         ElectionPort back = started(id, before, mailbox);
@@ -88,8 +88,8 @@ final class MovingPortsTest extends QuorumPortFixture {
         InetSocketAddress second = Loopback.vacant();
         ElectionPort one = started(1, first, ones);
         ElectionPort two = started(2, second, twos);
-        one.listenAt(List.of(second), List.of());
-        two.listenAt(List.of(first), List.of());
+        RawPeer.listenAt(one, second);
+        RawPeer.listenAt(two, first);
         assertReachable(ones, second);
         assertReachable(twos, first);
     }
@@ -118,7 +118,7 @@ final class MovingPortsTest extends QuorumPortFixture {
 
     private ElectionPort started(long id, InetSocketAddress address, Mailbox mailbox) {
         ElectionPort port = opened.add(RawPeer.port(id, mailbox, address));
-        int _ = port.start();
+        int _ = port.awaitBound();
         return port;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.transport;
 
 import io.quorate.Loopback;
+import io.quorate.harness.Ports;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionCodec;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// An election peer on a plain socket.
 public final class RawPeer extends RawClient {
@@ -56,16 +58,26 @@ public final class RawPeer extends RawClient {
         return RawClient.framed(ElectionCodec.write(notification));
     }
 
-    /// A real port to talk to; it is not started yet.
+    /// A real port to talk to. An address with port 0 gets a vacant port.
     public static ElectionPort port(long id, Inbox inbox, InetSocketAddress... addresses) {
-        var settings = new ElectionSettings(
-                new ServerId(id),
-                List.of(addresses),
-                List.of(),
-                1,
-                Loopback.TIMEOUT_MILLIS,
-                Loopback.TIMEOUT_MILLIS,
-                false);
-        return new ElectionPort(settings, PeerSecurity.NONE, inbox);
+        var settings =
+                new ElectionSettings(new ServerId(id), 1, Loopback.TIMEOUT_MILLIS, Loopback.TIMEOUT_MILLIS, false);
+        ElectionPort port = new ElectionPort(settings, PeerSecurity.NONE, inbox);
+        listenAt(port, addresses);
+        return port;
+    }
+
+    /// Listens on the addresses, and advertises them.
+    public static void listenAt(ElectionPort port, InetSocketAddress... addresses) {
+        List<InetSocketAddress> all = Stream.of(addresses)
+                .map(at -> at.getPort() == 0 ? new InetSocketAddress(at.getAddress(), Ports.reserve()) : at)
+                .toList();
+        port.listenAt(
+                all,
+                all.stream()
+                        .map(at -> (at.isUnresolved()
+                                        ? at.getHostString()
+                                        : at.getAddress().getHostAddress()) + ":" + at.getPort())
+                        .toList());
     }
 }

@@ -90,7 +90,7 @@ final class MemberSurvey {
                 replyOf(from).complete(reply);
             }
         };
-        var settings = new ElectionSettings(asker, List.of(), List.of(), 1, timeoutMillis, timeoutMillis, false);
+        var settings = new ElectionSettings(asker, 1, timeoutMillis, timeoutMillis, false);
         // The port never listens, and only dials.
         try (ElectionPort port = new ElectionPort(settings, security, inbox)) {
             port.setMembers(addresses);

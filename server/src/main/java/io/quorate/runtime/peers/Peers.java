@@ -90,8 +90,6 @@ public final class Peers {
         election = new ElectionPort(
                 new ElectionSettings(
                         membership.self(),
-                        listening(PeerAddress::electionPort),
-                        advertised(),
                         membership.bindTries(),
                         membership.connectTimeoutMillis(),
                         timing.helloTimeoutMillis(),
@@ -140,16 +138,17 @@ public final class Peers {
 
     /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
     public void start() {
-        logAddresses();
-        election.start();
+        listen();
+        election.awaitBound();
         onReconfigured(configurations);
     }
 
-    private void logAddresses() {
-        LOG.info(
-                "Election address {}, quorum address {} (used while leading)",
-                listening(PeerAddress::electionPort),
-                listening(PeerAddress::quorumPort));
+    private void listen() {
+        List<InetSocketAddress> forElections = listening(PeerAddress::electionPort);
+        List<InetSocketAddress> forLearners = listening(PeerAddress::quorumPort);
+        LOG.info("Election address {}, quorum address {} (used while leading)", forElections, forLearners);
+        election.listenAt(forElections, advertised());
+        quorum.listenAt(forLearners, listeningForObservers());
     }
 
     /// Rebinds the election and quorum ports if the current configuration has changed this server's addresses.
@@ -157,9 +156,7 @@ public final class Peers {
         List<PeerAddress> next = self == null ? own : ownAddresses(self);
         if (!next.equals(own)) {
             own = next;
-            logAddresses();
-            election.listenAt(listening(PeerAddress::electionPort), advertised());
-            quorum.listenAt(listening(PeerAddress::quorumPort), listeningForObservers());
+            listen();
         }
     }
 

@@ -93,9 +93,9 @@ final class ElectionPeer {
         }
     }
 
-    /// Closes the connection if it was accepted by `listener`, which has been closed. The peer then reconnects.
-    void closeIfAcceptedBy(@Nullable Channel listener) {
-        if (listener != null && channel != null && listener.equals(channel.parent())) {
+    /// Closes the connection if the listener that accepted it has been closed. The peer then reconnects.
+    void closeIfListenerIsClosed() {
+        if (channel != null && channel.parent() != null && !channel.parent().isOpen()) {
             var unused = channel.close();
         }
     }

@@ -22,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /// The port on which servers exchange election notifications.
 ///
-/// One event loop owns all of its state. The methods are thread-safe and, except for `start` and `close`, do
+/// One event loop owns all of its state. The methods are thread-safe and, except for `awaitBound` and `close`, do
 /// not block. The port manages its connections itself, and resends the last notification when a peer
 /// reconnects.
 public final class ElectionPort implements AutoCloseable {
@@ -69,12 +68,11 @@ public final class ElectionPort implements AutoCloseable {
         this.inbox = inbox;
     }
 
-    /// Listens, and returns the port as soon as one address is bound. The other addresses are retried in the
+    /// Returns the port as soon as one address of {@link #listenAt} is bound. The other addresses are retried in the
     /// background. If none can be bound, it retries for as many seconds as the settings allow.
     ///
     /// @throws PortUnavailableException if no address can be bound
-    public int start() {
-        listenAt(settings.listen(), settings.advertised());
+    public int awaitBound() {
         long beganAtNanos = System.nanoTime();
         while (true) {
             for (PeerListener listener : listeners) {
@@ -104,31 +102,18 @@ public final class ElectionPort implements AutoCloseable {
         return tries > 0 && System.nanoTime() - beganAtNanos >= (maxTries - 1) * BIND_RETRY_NANOS;
     }
 
-    /// Moves the port to `addresses`. Connections that were accepted at a removed address are closed: a newer
+    /// Listens on `addresses` only. Connections that were accepted at a removed address are closed: a newer
     /// configuration may assign that address to another server, for which the peer may mistake this one.
     ///
-    /// @param advertised the addresses for this server's hello; empty for the bound addresses
+    /// @param advertised the addresses for this server's hello: `host:port`, with IPv6 literals in brackets
     public synchronized void listenAt(List<InetSocketAddress> addresses, List<String> advertised) {
         if (closed) {
             return;
         }
         this.advertised = List.copyOf(advertised);
-        List<PeerListener> before = listeners;
-        List<PeerListener> after = PeerListener.at(
-                addresses, before, address -> new PeerListener("elections", address, loops, this::admit));
-        listeners = after;
-        for (PeerListener listener : before) {
-            if (!after.contains(listener)) {
-                Channel left = listener.channel();
-                listener.close();
-                EventLoops.execute(loop, () -> peers.values().forEach(peer -> peer.closeIfAcceptedBy(left)));
-            }
-        }
-        after.stream().filter(listener -> !before.contains(listener)).forEach(PeerListener::open);
-    }
-
-    private static String text(InetSocketAddress bound) {
-        return new HostPort(bound.getAddress().getHostAddress(), bound.getPort()).toString();
+        listeners =
+                PeerListener.move(listeners, addresses, at -> PeerListener.open("elections", at, loops, this::admit));
+        EventLoops.execute(loop, () -> peers.values().forEach(ElectionPeer::closeIfListenerIsClosed));
     }
 
     /// Sets the servers and their election addresses. Only these are dialed. A removed server keeps its
@@ -144,7 +129,7 @@ public final class ElectionPort implements AutoCloseable {
         });
     }
 
-    /// Sends this server's newest state to `to`, replacing any unsent older one. Call it only after `start`.
+    /// Sends this server's newest state to `to`, replacing any unsent older one.
     public void notify(ServerId to, ElectionNotification notification) {
         if (to.equals(settings.self())) {
             inbox.post(new Event.NotificationReceived(to, notification));
@@ -292,15 +277,7 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     byte[] hello() {
-        List<String> addresses = advertised;
-        if (addresses.isEmpty()) {
-            addresses = listeners.stream()
-                    .map(PeerListener::boundAddress)
-                    .filter(Objects::nonNull)
-                    .map(ElectionPort::text)
-                    .toList();
-        }
-        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), addresses));
+        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), advertised));
     }
 
     boolean isClosed() {

@@ -50,16 +50,22 @@ public final class QuorumPort implements AutoCloseable {
     private final List<Link> pendingLinks = new ArrayList<>();
 
     private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
-    private List<PeerListener> learnerListeners;
-    private List<PeerListener> observerListeners;
+    private List<InetSocketAddress> learnerAddresses;
+    private List<InetSocketAddress> observerAddresses;
 
     /// Owned by the event loop.
     private @Nullable Future<?> snapshotExpiry;
 
     private volatile boolean readingPaused;
 
-    /// The open listeners; empty while no connections are accepted.
-    private volatile List<PeerListener> open = List.of();
+    private volatile Accepting accepting = Accepting.NOTHING;
+    private volatile List<PeerListener> listeners = List.of();
+
+    private enum Accepting {
+        NOTHING,
+        LEARNERS,
+        OBSERVERS
+    }
 
     /// @param loops must outlive the port
     public QuorumPort(
@@ -73,12 +79,8 @@ public final class QuorumPort implements AutoCloseable {
         this.security = security;
         this.inbox = inbox;
         incomingSnapshots = new IncomingSnapshots(receiverFactory, settings.maxBufferBytes());
-        learnerListeners = listeners(settings.listen(), List.of());
-        observerListeners = listeners(settings.listenForObservers(), List.of());
-    }
-
-    private List<PeerListener> listeners(List<InetSocketAddress> addresses, List<PeerListener> present) {
-        return PeerListener.at(addresses, present, address -> new PeerListener("learners", address, loop, this::admit));
+        learnerAddresses = settings.listen();
+        observerAddresses = settings.listenForObservers();
     }
 
     // ---- links
@@ -165,45 +167,43 @@ public final class QuorumPort implements AutoCloseable {
     /// Opens the port for learners, or closes it and drops the learners that it has accepted. If the port is in
     /// use, the bind is retried until it succeeds or the port is closed.
     public void acceptLearners(boolean wanted) {
-        accept(wanted ? learnerListeners : List.of());
+        accept(wanted ? Accepting.LEARNERS : Accepting.NOTHING);
     }
 
     /// Like {@link #acceptLearners}, for the port on which a follower serves observers.
     public void acceptObservers(boolean wanted) {
-        accept(wanted ? observerListeners : List.of());
+        accept(wanted ? Accepting.OBSERVERS : Accepting.NOTHING);
     }
 
     /// Moves the ports for learners and observers to these addresses. Existing links stay open.
     public void listenAt(List<InetSocketAddress> learners, List<InetSocketAddress> observers) {
-        List<PeerListener> before = open;
-        List<PeerListener> nextForLearners = listeners(learners, learnerListeners);
-        List<PeerListener> nextForObservers = listeners(observers, observerListeners);
-        if (!before.isEmpty()) {
-            open = before.equals(learnerListeners) ? nextForLearners : nextForObservers;
-        }
-        learnerListeners = nextForLearners;
-        observerListeners = nextForObservers;
-        List<PeerListener> after = open;
-        before.stream().filter(listener -> !after.contains(listener)).forEach(PeerListener::close);
-        after.stream().filter(listener -> !before.contains(listener)).forEach(PeerListener::open);
+        learnerAddresses = learners;
+        observerAddresses = observers;
+        listen(accepting);
     }
 
-    private void accept(List<PeerListener> wanted) {
-        List<PeerListener> before = open;
-        if (wanted.equals(before)) {
-            return;
-        }
-        open = wanted;
-        if (!before.isEmpty()) {
-            before.forEach(PeerListener::close);
+    private void accept(Accepting wanted) {
+        if (accepting != wanted && accepting != Accepting.NOTHING) {
+            listen(Accepting.NOTHING);
             links.values().stream().filter(Link::isAccepted).forEach(link -> EventLoops.execute(loop, link::close));
         }
-        wanted.forEach(PeerListener::open);
+        listen(wanted);
+    }
+
+    private void listen(Accepting wanted) {
+        accepting = wanted;
+        List<InetSocketAddress> addresses = switch (wanted) {
+            case NOTHING -> List.of();
+            case LEARNERS -> learnerAddresses;
+            case OBSERVERS -> observerAddresses;
+        };
+        listeners = PeerListener.move(listeners, addresses, at -> PeerListener.open("learners", at, loop, this::admit));
     }
 
     /// The bound port of the first address for learners; empty if it is not open.
     public OptionalInt learnersPort() {
-        InetSocketAddress address = learnerListeners.getFirst().boundAddress();
+        InetSocketAddress address =
+                accepting == Accepting.LEARNERS ? listeners.getFirst().boundAddress() : null;
         return address == null ? OptionalInt.empty() : OptionalInt.of(address.getPort());
     }
 
@@ -230,14 +230,14 @@ public final class QuorumPort implements AutoCloseable {
         Link link = new Link(this, new LinkId(lastAccepted.incrementAndGet()), loop, false);
         links.put(link.id(), link);
         // Register first, then check. Closing the port uses the opposite order, so no link is missed.
-        boolean accepting = !open.isEmpty();
-        if (accepting && links.size() <= settings.maxLearners()) {
+        boolean open = accepting != Accepting.NOTHING;
+        if (open && links.size() <= settings.maxLearners()) {
             link.accepted(channel);
         } else {
             warnings.log(
                     "Refused a learner at {}: {}",
                     channel.remoteAddress(),
-                    accepting ? "too many learners" : "this server is not accepting learners");
+                    open ? "too many learners" : "this server is not accepting learners");
             links.remove(link.id());
             var unused = channel.close();
         }
@@ -246,7 +246,7 @@ public final class QuorumPort implements AutoCloseable {
     /// Drops all links, and returns once no more connections are accepted.
     @Override
     public void close() {
-        accept(List.of());
+        accept(Accepting.NOTHING);
         links.values().forEach(link -> EventLoops.execute(loop, link::close));
     }
 

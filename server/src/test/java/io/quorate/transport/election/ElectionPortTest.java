@@ -42,7 +42,7 @@ final class ElectionPortTest {
 
     private final Mailbox mailbox = new Mailbox();
     private final ElectionPort two = open(2, Loopback.ANY_PORT, mailbox);
-    private final int port = two.start();
+    private final int port = two.awaitBound();
 
     // ---- between ports
 
@@ -56,7 +56,7 @@ final class ElectionPortTest {
             ElectionPort server = open(id, Loopback.ANY_PORT, inbox);
             ports.put(new ServerId(id), server);
             mailboxes.put(new ServerId(id), inbox);
-            members.put(new ServerId(id), List.of(Loopback.at(server.start())));
+            members.put(new ServerId(id), List.of(Loopback.at(server.awaitBound())));
         }
         ports.values().forEach(server -> server.setMembers(members));
         ports.forEach((self, server) ->
@@ -77,7 +77,7 @@ final class ElectionPortTest {
     void eitherSideMaySendFirst(long other) throws Exception {
         Mailbox othersMailbox = new Mailbox();
         ElectionPort others = open(other, Loopback.ANY_PORT, othersMailbox);
-        members(two, other, Loopback.at(others.start()));
+        members(two, other, Loopback.at(others.awaitBound()));
         members(others, 2, Loopback.at(port));
 
         others.notify(new ServerId(2), notification(7));
@@ -91,14 +91,14 @@ final class ElectionPortTest {
     void aLatePeerGetsOnlyTheNewestNotification() throws Exception {
         InetSocketAddress later = Loopback.vacant();
         ElectionPort early = open(3, Loopback.ANY_PORT, new Mailbox());
-        int earlyPort = early.start();
+        int earlyPort = early.awaitBound();
         members(early, 2, later);
         for (int i = 1; i <= 20; i++) {
             early.notify(new ServerId(2), notification(i));
         }
         ElectionPort late = open(2, later, mailbox);
         members(late, 3, Loopback.at(earlyPort));
-        late.start();
+        late.awaitBound();
         assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(20));
     }
 
@@ -129,14 +129,14 @@ final class ElectionPortTest {
     void allAddressesAreBoundAndAdvertised() throws Exception {
         InetSocketAddress second = new InetSocketAddress(InetAddress.getByName("127.0.0.2"), 0);
         ElectionPort both = opened.add(RawPeer.port(2, mailbox, Loopback.ANY_PORT, second));
-        both.start();
+        both.awaitBound();
         ElectionCodec.Hello hello = ElectionCodec.readHello(both.hello());
         assertThat(hello.addresses()).hasSize(2).element(1).asString().startsWith("127.0.0.2:");
         for (String address : hello.addresses()) {
             int colon = address.lastIndexOf(':');
             Mailbox inbox = new Mailbox();
             ElectionPort three = open(3, Loopback.ANY_PORT, inbox);
-            three.start();
+            three.awaitBound();
             InetSocketAddress place = InetSocketAddress.createUnresolved(
                     address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
             three.setMembers(Map.of(new ServerId(2), List.of(place)));
@@ -277,9 +277,11 @@ final class ElectionPortTest {
 
     @Test
     void aSilentPeerTimesOut() throws Exception {
-        var settings = new ElectionSettings(new ServerId(2), List.of(Loopback.ANY_PORT), List.of(), 1, 5_000, 1, false);
+        var settings = new ElectionSettings(new ServerId(2), 1, 5_000, 1, false);
         ElectionPort strict = opened.add(new ElectionPort(settings, PeerSecurity.NONE, mailbox));
-        assertThat(opened.add(new RawPeer(strict.start())).isClosedSilently()).isTrue();
+        RawPeer.listenAt(strict, Loopback.ANY_PORT);
+        assertThat(opened.add(new RawPeer(strict.awaitBound())).isClosedSilently())
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -330,7 +332,7 @@ final class ElectionPortTest {
 
     @Test
     void busyPortIsReportedInOneSentence() throws Exception {
-        assertThatThrownBy(open(1, Loopback.at(port), mailbox)::start)
+        assertThatThrownBy(open(1, Loopback.at(port), mailbox)::awaitBound)
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for elections on ")
                 .hasMessageContaining(":" + port);

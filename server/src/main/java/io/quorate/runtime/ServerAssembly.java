@@ -242,15 +242,8 @@ record ServerAssembly(
             return null;
         }
         LogScanner scanner = new LogScanner(directory.log(), inbox::post, fatalErrors);
-        Peers peers = new Peers(
-                config,
-                loops,
-                inbox,
-                inbox::postWithoutBlocking,
-                scanner,
-                stats.recentEvents(),
-                stats::appliedTree,
-                new LoginLog(audit));
+        Peers peers =
+                new Peers(config, loops, inbox, scanner, stats.recentEvents(), stats::appliedTree, new LoginLog(audit));
         shutdown.add(peers::stop);
         try {
             peers.start();

@@ -30,8 +30,12 @@ public abstract class QuorumPortFixture {
     protected final Mailbox leaders = new Mailbox();
     protected final Mailbox learners = new Mailbox();
     private final SocketLoops loops = opened.add(new SocketLoops(1));
-    protected final QuorumPort leader = port(leaders, QuorumSettings.listeningOn(Loopback.ANY_PORT));
-    protected final QuorumPort learner = port(learners, QuorumSettings.listeningOn(Loopback.ANY_PORT));
+    protected final QuorumPort leader = port(leaders, listeningOn(Loopback.ANY_PORT));
+    protected final QuorumPort learner = port(learners, listeningOn(Loopback.ANY_PORT));
+
+    protected static QuorumSettings listeningOn(InetSocketAddress address) {
+        return new QuorumSettings(List.of(address), List.of(), 2 * 0xfffff, 256 << 20, 1000, 100);
+    }
 
     protected final QuorumPort port(Mailbox mailbox, QuorumSettings settings) {
         return opened.add(new QuorumPort(

@@ -37,7 +37,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -49,9 +48,13 @@ import org.slf4j.LoggerFactory;
 /// Executes the replica's effects that address other servers, through the election port and the quorum port.
 public final class Peers {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
+    private static final int MAX_LEARNERS = 1000;
+
+    /// Unsent output may use a quarter of the direct memory, which is as large as the heap. Clients get the
+    /// same share.
+    private static final int OUTBOUND_SHARE = 4;
 
     private final ServerConfig.Membership membership;
-    private final Consumer<Event> ownVotes;
     private final ElectionPort election;
     private final QuorumPort quorum;
     private final PeerSecurity security;
@@ -66,14 +69,12 @@ public final class Peers {
     /// The host names of all servers of the ensemble. Other threads read it too.
     private volatile Set<String> hosts = Set.of();
 
-    /// @param ownVotes receives the notifications that this server sends to itself; must not block
     /// @param recentEvents records lost and restored connections to other servers
     /// @param appliedTree this server's tree, for any thread
     public Peers(
             ServerConfig config,
             SocketLoops loops,
             Inbox inbox,
-            Consumer<Event> ownVotes,
             LogScanner scanner,
             RecentEvents recentEvents,
             Supplier<Tree> appliedTree,
@@ -84,7 +85,6 @@ public final class Peers {
         ServerConfig.PeerTiming timing = config.peers();
         TtlForms forms = config.znodes().ttlForms();
         GuardSettings guards = ConfiguredGuards.of(config);
-        this.ownVotes = ownVotes;
         security = security(config, logins);
         own = ownAddresses(membership.own());
         election = new ElectionPort(
@@ -98,21 +98,20 @@ public final class Peers {
                 event -> {
                     if (event instanceof Event.PeerLost(ServerId peer)) {
                         recentEvents.onPeerLost(peer);
-                    } else if (event instanceof Event.NotificationReceived(ServerId peer, var ignored)) {
+                    } else if (event instanceof Event.NotificationReceived(ServerId peer, var ignored)
+                            && !peer.equals(membership.self())) {
                         recentEvents.onPeerMessage(peer);
                     }
                     inbox.post(event);
                 });
-        List<InetSocketAddress> quorumAddresses = listening(PeerAddress::quorumPort);
-        QuorumSettings defaults = QuorumSettings.listeningOn(quorumAddresses.getFirst());
         quorum = new QuorumPort(
                 loops,
                 new QuorumSettings(
-                        quorumAddresses,
+                        listening(PeerAddress::quorumPort),
                         listeningForObservers(),
                         config.storage().maxRecordBytes(),
-                        defaults.maxOutboundBytes(),
-                        defaults.maxLearners(),
+                        Runtime.getRuntime().maxMemory() / OUTBOUND_SHARE,
+                        MAX_LEARNERS,
                         timing.betweenDialsMillis()),
                 security,
                 inbox,
@@ -211,11 +210,7 @@ public final class Peers {
     }
 
     public void notify(ServerId to, ElectionNotification notification) {
-        if (to.equals(membership.self())) {
-            ownVotes.accept(new Event.NotificationReceived(to, notification));
-        } else {
-            election.notify(to, notification);
-        }
+        election.notify(to, notification);
     }
 
     public void connect(Effect.ConnectToLeader command) {

@@ -23,14 +23,4 @@ public record QuorumSettings(
         listen = List.copyOf(listen);
         listenForObservers = List.copyOf(listenForObservers);
     }
-
-    /// Unsent output may use a quarter of the direct memory, which is as large as the heap. Clients get the
-    /// same share.
-    private static final int OUTBOUND_SHARE = 4;
-
-    /// Uses ZooKeeper's limits where they exist.
-    public static QuorumSettings listeningOn(InetSocketAddress listen) {
-        long outboundBytes = Runtime.getRuntime().maxMemory() / OUTBOUND_SHARE;
-        return new QuorumSettings(List.of(listen), List.of(), 2 * 0xfffff, outboundBytes, 1000, 100);
-    }
 }

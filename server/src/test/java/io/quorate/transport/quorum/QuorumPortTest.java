@@ -189,7 +189,7 @@ final class QuorumPortTest extends QuorumPortFixture {
         QuorumPort patient;
         InetSocketAddress address = Loopback.vacant();
         try (ServerSocket _ = new ServerSocket(address.getPort(), 1, address.getAddress())) {
-            patient = port(leaders, QuorumSettings.listeningOn(address));
+            patient = port(leaders, listeningOn(address));
             patient.acceptLearners(true);
             assertThat(patient.learnersPort()).isEmpty();
         }
@@ -210,7 +210,7 @@ final class QuorumPortTest extends QuorumPortFixture {
 
     @Test
     void closingThePortReleasesItAtOnce() throws Exception {
-        QuorumPort port = port(leaders, QuorumSettings.listeningOn(Loopback.vacant()));
+        QuorumPort port = port(leaders, listeningOn(Loopback.vacant()));
         port.acceptLearners(true);
         int number = port.learnersPort().orElseThrow();
         port.acceptLearners(false);

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Connects to one peer. It tries all addresses in parallel, each several times, and the first connection wins.
@@ -38,51 +39,48 @@ public final class PeerDialer {
         Future<?> begin(Channel channel, InetSocketAddress host);
     }
 
-    /// Receives the result. Exactly one method is called, once, on the event loop, unless the dial is canceled.
-    public interface Callback {
-        /// The connection is established. It is not read until the receiver enables reading.
-        void connected(Channel channel);
-
-        /// @param reason the last failure, for the log
-        void failed(String reason);
-    }
-
     private final EventLoop loop;
     private final List<SetupStep> setupSteps;
     private final RetryPolicy retryPolicy;
     private final long deadlineNanos;
-    private final Callback callback;
+    private final Consumer<Channel> onConnected;
+    private final Consumer<String> onFailed;
     private final List<Channel> inFlight = new ArrayList<>();
     private int addressesLeft;
     private boolean done;
     private @Nullable Future<?> timeout;
 
+    /// Exactly one of the two callbacks is called, once, on the event loop, unless the dial is canceled.
+    ///
+    /// @param onConnected receives the connection, which is not read until the receiver enables reading
+    /// @param onFailed receives the last failure, for the log
     public PeerDialer(
             EventLoop loop,
             List<SetupStep> setupSteps,
             RetryPolicy retryPolicy,
             long timeoutMillis,
-            Callback callback) {
+            Consumer<Channel> onConnected,
+            Consumer<String> onFailed) {
         this.loop = loop;
         this.setupSteps = List.copyOf(setupSteps);
         this.retryPolicy = retryPolicy;
         this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        this.callback = callback;
+        this.onConnected = onConnected;
+        this.onFailed = onFailed;
     }
 
     /// Starts connecting. Must run on the event loop.
     public void start(List<InetSocketAddress> addresses) {
         addressesLeft = addresses.size();
         if (addresses.isEmpty()) {
-            done = true;
-            callback.failed("no address is known");
+            fail("no address is known");
             return;
         }
         addresses.forEach(address -> resolve(address, 1));
         timeout = loop.schedule(() -> fail("timed out"), remainingMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// Stops connecting without calling the {@link Callback}. Must run on the event loop.
+    /// Stops connecting without calling a callback. Must run on the event loop.
     public void cancel() {
         done = true;
         if (timeout != null) {
@@ -149,7 +147,7 @@ public final class PeerDialer {
         } else {
             // This attempt has won, so the others stop.
             cancel();
-            callback.connected(channel);
+            onConnected.accept(channel);
         }
     }
 
@@ -175,7 +173,7 @@ public final class PeerDialer {
     private void fail(String reason) {
         if (!done) {
             cancel();
-            callback.failed(reason);
+            onFailed.accept(reason);
         }
     }
 

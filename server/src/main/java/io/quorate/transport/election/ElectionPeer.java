@@ -218,20 +218,12 @@ final class ElectionPeer {
         int limitMillis = port.settings().connectTimeoutMillis();
         List<PeerDialer.SetupStep> setupSteps =
                 List.of(port.security().encryption()::onDialed, (dialed, ignored) -> sendHello(dialed));
-        dialer = new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, new PeerDialer.Callback() {
-            @Override
-            public void connected(Channel connected) {
-                dialer = null;
-                onConnected(connected);
-            }
-
-            @Override
-            public void failed(String reason) {
-                dialer = null;
-                LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
-                dialLater();
-            }
-        });
+        dialer =
+                new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, this::onConnected, reason -> {
+                    dialer = null;
+                    LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
+                    dialLater();
+                });
         dialer.start(addresses);
     }
 
@@ -243,6 +235,7 @@ final class ElectionPeer {
     }
 
     private void onConnected(Channel connected) {
+        dialer = null;
         connected.config().setOption(ChannelOption.SO_KEEPALIVE, port.settings().keepAlive());
         if (peer.compareTo(port.settings().self()) > 0) {
             // The peer dials back. If it does not, the hello is sent again.

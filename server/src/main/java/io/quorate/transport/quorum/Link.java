@@ -61,7 +61,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         this.toLeader = toLeader;
         this.traffic = new LinkTraffic(port.learnerTimes());
         this.reader = new LinkReader(port, id, toLeader, traffic);
-        this.writer = new LinkWriter(loop, port::exceedsLimit, activity, traffic, port.inbox(), this::close);
+        this.writer = new LinkWriter(port, activity, traffic, this::close);
     }
 
     // ---- on the replica thread
@@ -97,21 +97,17 @@ final class Link extends ChannelInboundHandlerAdapter {
         List<PeerDialer.SetupStep> setupSteps = List.of(
                 port.security().encryption()::onDialed,
                 (dialed, ignored) -> port.security().sasl().onDialed(dialed));
-        dialer = new PeerDialer(loop, setupSteps, retryPolicy, timeoutMillis, new PeerDialer.Callback() {
-            @Override
-            public void connected(Channel connected) {
-                attach(connected);
-                port.inbox().post(new Event.LeaderConnected(id));
-                connected.config().setAutoRead(true);
-            }
-
-            @Override
-            public void failed(String reason) {
-                LOG.warn("Could not connect to the leader at {}: {}", addresses, reason);
-                close();
-            }
+        dialer = new PeerDialer(loop, setupSteps, retryPolicy, timeoutMillis, this::onConnected, reason -> {
+            LOG.warn("Could not connect to the leader at {}: {}", addresses, reason);
+            close();
         });
         dialer.start(addresses);
+    }
+
+    private void onConnected(Channel connected) {
+        attach(connected);
+        port.inbox().post(new Event.LeaderConnected(id));
+        connected.config().setAutoRead(true);
     }
 
     void accepted(Channel accepted) {

@@ -3,16 +3,13 @@ package io.quorate.transport.quorum;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.EventLoop;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.replica.Event;
-import io.quorate.transport.Inbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the output of a link: a sequence of packets and, towards a learner, long messages between them.
@@ -21,11 +18,9 @@ final class LinkWriter {
     /// How long a COMMIT may wait to share a flush with the next proposal, if no client is known to wait for it.
     private static final long FLUSH_DELAY_MILLIS = 1;
 
-    private final EventLoop loop;
-    private final LongPredicate exceedsLimit;
+    private final QuorumPort port;
     private final LinkActivity activity;
     private final LinkTraffic traffic;
-    private final Inbox inbox;
     private final Consumer<String> closeLink;
 
     /// The output that waits for the current long message: {@link ByteBuf}s and further {@link LongMessage}s.
@@ -38,20 +33,11 @@ final class LinkWriter {
     /// The scheduled flush of delayed output; null if there is none.
     private @Nullable Future<?> nextFlush;
 
-    /// @param exceedsLimit whether a given number of unsent bytes is too much for this link
     /// @param closeLink closes the link, with a reason
-    LinkWriter(
-            EventLoop loop,
-            LongPredicate exceedsLimit,
-            LinkActivity activity,
-            LinkTraffic traffic,
-            Inbox inbox,
-            Consumer<String> closeLink) {
-        this.loop = loop;
-        this.exceedsLimit = exceedsLimit;
+    LinkWriter(QuorumPort port, LinkActivity activity, LinkTraffic traffic, Consumer<String> closeLink) {
+        this.port = port;
         this.activity = activity;
         this.traffic = traffic;
-        this.inbox = inbox;
         this.closeLink = closeLink;
     }
 
@@ -76,7 +62,7 @@ final class LinkWriter {
         if (atOnce) {
             flush(to);
         } else if (nextFlush == null) {
-            nextFlush = loop.schedule(() -> flush(to), FLUSH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            nextFlush = to.eventLoop().schedule(() -> flush(to), FLUSH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -99,7 +85,7 @@ final class LinkWriter {
             waitingBytes += piece instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
         }
         long bytes = waitingBytes(to);
-        if (exceedsLimit.test(bytes)) {
+        if (port.exceedsLimit(bytes)) {
             closeLink.accept(bytes + " bytes wait to be read by the peer, which exceeds the memory limit");
         }
     }
@@ -139,7 +125,7 @@ final class LinkWriter {
 
     private void post(@Nullable Event event) {
         if (event != null && !closed) {
-            inbox.post(event);
+            port.inbox().post(event);
         }
     }
 }

@@ -14,12 +14,14 @@ public interface LongMessage extends Closeable {
     byte @Nullable [] next() throws IOException;
 
     /// The event to post once the whole message has been written to the socket; null for none.
-    @Nullable
-    Event sent();
+    default @Nullable Event sent() {
+        return null;
+    }
 
     /// The event to post if the rest cannot be produced, before the link closes; null for none.
-    @Nullable
-    Event failed(String reason);
+    default @Nullable Event failed(String reason) {
+        return null;
+    }
 
     /// Called by the producing thread, after the last piece.
     @Override

@@ -2,7 +2,6 @@ package io.quorate.transport.quorum;
 
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotSource;
-import io.quorate.replica.Event;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -47,16 +46,6 @@ public final class SnapshotMessage implements LongMessage {
             }
         }
         throw new IOException("the learner holds the beginning of another snapshot; it gets a whole one next time");
-    }
-
-    @Override
-    public @Nullable Event sent() {
-        return null;
-    }
-
-    @Override
-    public @Nullable Event failed(String reason) {
-        return null;
     }
 
     @Override

@@ -1,28 +1,29 @@
 package io.quorate.transport.election;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.ReferenceCountUtil;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Future;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Event;
-import io.quorate.transport.ReceiveBuffer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one connection of the election port: the hello, if the peer dialed, then notifications. A protocol
 /// error closes only this connection.
-final class ElectionConnection extends ChannelInboundHandlerAdapter {
+final class ElectionConnection extends ByteToMessageDecoder {
     private final ElectionPort port;
     private final Channel channel;
-    private final ReceiveBuffer unread = new ReceiveBuffer();
     private @Nullable ElectionPeer peer;
+
+    /// Null unless the hello is awaited.
     private @Nullable Future<?> helloTimeout;
-    private boolean awaitingHello;
+
     private boolean closed;
 
     /// @param peer the peer that this server dialed; null for an accepted connection, until its hello arrives
@@ -34,30 +35,34 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
 
     /// Closes the connection if no hello arrives in time.
     void expectHello(int timeoutMillis) {
-        awaitingHello = true;
         helloTimeout = channel.eventLoop()
                 .schedule(
                         () -> close("no hello within " + timeoutMillis + " ms"), timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         try {
-            if (!closed && message instanceof ByteBuf bytes) {
-                unread.add(bytes);
-                decode();
+            if (closed) {
+                in.skipBytes(in.readableBytes());
+            } else if (peer == null) {
+                decodeHello(in);
+            } else {
+                decodeNotification(peer, in);
             }
         } catch (MalformedException e) {
             close(String.valueOf(e.getMessage()));
-        } finally {
-            ReferenceCountUtil.release(message);
+        } catch (RuntimeException e) {
+            // Netty would wrap it, which makes the warning longer.
+            close(e.toString());
         }
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
+    public void channelInactive(ChannelHandlerContext context) throws Exception {
         closed = true;
         stopAwaitingHello();
+        super.channelInactive(context);
     }
 
     @Override
@@ -65,47 +70,38 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
         close(cause.toString());
     }
 
-    private void decode() {
-        boolean more = true;
-        while (more && !closed) {
-            ElectionPeer from = peer;
-            more = from == null ? decodeHello() : decodeNotification(from);
-        }
+    /// The length of the hello at the start of `in`; -1 if more bytes are needed to tell.
+    static int helloBytes(ByteBuf in) {
+        return ElectionCodec.sizeOfHello(ByteBufUtil.getBytes(in), 0, in.readableBytes());
     }
 
-    /// Returns whether the hello was complete and the connection is kept.
-    private boolean decodeHello() {
-        int size = ElectionCodec.sizeOfHello(unread.array(), unread.offset(), unread.length());
-        if (size < 0 || size > unread.length()) {
-            return false;
+    private void decodeHello(ByteBuf in) {
+        int size = helloBytes(in);
+        if (size < 0 || size > in.readableBytes()) {
+            return;
         }
-        ElectionCodec.Hello hello = ElectionCodec.readHello(unread.copy(0, size));
-        unread.take(size);
+        ElectionCodec.Hello hello = ElectionCodec.readHello(ByteBufUtil.getBytes(in.readSlice(size)));
         stopAwaitingHello();
         peer = port.onHello(hello, channel);
         if (peer == null) {
             closed = true;
             var unused = channel.close();
         }
-        return !closed;
     }
 
-    private boolean decodeNotification(ElectionPeer from) {
-        if (unread.length() < Integer.BYTES) {
-            return false;
+    private void decodeNotification(ElectionPeer from, ByteBuf in) {
+        if (in.readableBytes() < Integer.BYTES) {
+            return;
         }
-        int length = unread.intAt(0);
+        int length = in.getInt(in.readerIndex());
         if (length <= 0 || length > ElectionCodec.MAX_NOTIFICATION_BYTES) {
             throw new MalformedException(
                     "notification of length " + length + "; expected 1 to " + ElectionCodec.MAX_NOTIFICATION_BYTES);
         }
-        if (unread.length() < Integer.BYTES + length) {
-            return false;
+        if (in.readableBytes() >= Integer.BYTES + length) {
+            postNotification(
+                    from, ByteBufUtil.getBytes(in.skipBytes(Integer.BYTES).readSlice(length)));
         }
-        byte[] body = unread.copy(Integer.BYTES, length);
-        unread.take(Integer.BYTES + length);
-        postNotification(from, body);
-        return true;
     }
 
     /// A malformed notification is ignored, as in ZooKeeper. Its length was valid, so the next one can be read,
@@ -138,11 +134,8 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
 
     /// The peer has sent its hello, or has disconnected.
     private void stopAwaitingHello() {
-        if (awaitingHello) {
-            awaitingHello = false;
-            port.decrementAwaitingHello();
-        }
         if (helloTimeout != null) {
+            port.decrementAwaitingHello();
             helloTimeout.cancel(false);
             helloTimeout = null;
         }

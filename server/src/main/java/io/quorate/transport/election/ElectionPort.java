@@ -1,7 +1,5 @@
 package io.quorate.transport.election;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -176,16 +174,11 @@ public final class ElectionPort implements AutoCloseable {
         security.sasl()
                 .accept(
                         channel,
-                        ElectionPort::helloBytes,
+                        ElectionConnection::helloBytes,
                         reason -> warnings.log(
                                 "Refused the election connection from {}: {}", channel.remoteAddress(), reason));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
-    }
-
-    private static int helloBytes(ByteBuf in) {
-        byte[] bytes = ByteBufUtil.getBytes(in, in.readerIndex(), in.readableBytes(), true);
-        return ElectionCodec.sizeOfHello(bytes, 0, bytes.length);
     }
 
     void decrementAwaitingHello() {

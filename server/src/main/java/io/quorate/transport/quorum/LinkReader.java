@@ -5,7 +5,6 @@ import io.quorate.protocol.peer.PacketReader;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.transport.ReceiveBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

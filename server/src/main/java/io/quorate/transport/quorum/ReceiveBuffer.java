@@ -1,12 +1,10 @@
-package io.quorate.transport;
+package io.quorate.transport.quorum;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.protocol.JuteReader;
-import java.util.Arrays;
 
 /// A peer's received bytes that have not been decoded yet, in one array. The decoder rejects oversized
 /// messages, so the array grows to at most the longest message plus one read.
-public final class ReceiveBuffer {
+final class ReceiveBuffer {
     /// Room for the longest read of a socket, and the incomplete message before it.
     private static final int MAX_RETAINED_BYTES = 256 << 10;
 
@@ -15,7 +13,7 @@ public final class ReceiveBuffer {
     private int end;
 
     /// Copies the readable bytes. The caller still owns `in`.
-    public void add(ByteBuf in) {
+    void add(ByteBuf in) {
         int more = in.readableBytes();
         if (bytes.length - end < more) {
             makeRoom(more);
@@ -24,28 +22,20 @@ public final class ReceiveBuffer {
         end += more;
     }
 
-    public byte[] array() {
+    byte[] array() {
         return bytes;
     }
 
-    public int offset() {
+    int offset() {
         return start;
     }
 
-    public int length() {
+    int length() {
         return end - start;
     }
 
-    public byte[] copy(int from, int length) {
-        return Arrays.copyOfRange(bytes, start + from, start + from + length);
-    }
-
-    public int intAt(int from) {
-        return JuteReader.intAt(bytes, start + from);
-    }
-
     /// Consumes the first `count` bytes.
-    public void take(int count) {
+    void take(int count) {
         start += count;
         if (start == end) {
             start = 0;

@@ -10,6 +10,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.FourLetterWords;
+import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -193,7 +194,7 @@ final class ClientFramingTest extends ClientPortFixture {
     @Test
     void busyPortIsReportedInOneSentence() throws IOException {
         InetSocketAddress taken = Loopback.at(port);
-        assertThatThrownBy(() -> listener.defaultPort().open(taken))
+        assertThatThrownBy(() -> listener.port(Encryption.NONE).open(taken))
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for clients on ")
                 .hasMessageContaining(":" + port);

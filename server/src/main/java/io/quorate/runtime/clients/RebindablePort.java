@@ -77,7 +77,7 @@ final class RebindablePort {
             return true;
         }
         try {
-            onMoved.accept(port.moveTo(parseAddress(target)));
+            onMoved.accept(port.open(parseAddress(target)));
             LOG.info("New {} now connect to {}", clients, target);
             return true;
         } catch (PortUnavailableException e) {
@@ -97,7 +97,7 @@ final class RebindablePort {
     /// Releases the old port by moving to a random loopback port. Two servers may be swapping ports, and each
     /// would otherwise wait for the other.
     private void releasePort() {
-        int unused = port.moveTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        int unused = port.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
     private static InetSocketAddress parseAddress(String target) {

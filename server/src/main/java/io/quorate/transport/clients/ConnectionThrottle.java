@@ -14,25 +14,19 @@ public final class ConnectionThrottle {
     /// @param fillCount the tokens that are added every `fillMillis`
     /// @param blue how the drop probability changes
     /// @param weights the cost of a handshake
-    public record Settings(int tokens, int fillMillis, int fillCount, Blue blue, Weights weights) {
-        public static final Settings OFF = new Settings(0, 1, 1, Blue.OFF, Weights.EQUAL);
-    }
+    public record Settings(int tokens, int fillMillis, int fillCount, Blue blue, Weights weights) {}
 
     /// @param freezeMillis the minimum time between two changes of the drop probability; -1: it stays 0
     /// @param increase the increase when the bucket is empty
     /// @param decrease the decrease when the bucket is nearly full
     /// @param decreaseRatio the share of tokens that may be missing from a bucket that counts as nearly full
-    public record Blue(int freezeMillis, double increase, double decrease, double decreaseRatio) {
-        public static final Blue OFF = new Blue(-1, 0.02, 0.002, 0);
-    }
+    public record Blue(int freezeMillis, double increase, double decrease, double decreaseRatio) {}
 
     /// The cost of a handshake, in tokens.
     ///
     /// @param created for a new session
     /// @param resumed for a resumed session
-    public record Weights(int created, int resumed) {
-        public static final Weights EQUAL = new Weights(1, 1);
-    }
+    public record Weights(int created, int resumed) {}
 
     private final Settings settings;
     private final LongSupplier nanoClock;

@@ -20,16 +20,12 @@ final class HandshakeLimiter {
     private final AtomicLong resumptions = new AtomicLong();
 
     HandshakeLimiter(ConnectionThrottle.Settings settings) {
-        throttle = throttle(settings);
-    }
-
-    private static ConnectionThrottle throttle(ConnectionThrottle.Settings settings) {
-        return new ConnectionThrottle(
-                settings, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());
+        setLimits(settings);
     }
 
     void setLimits(ConnectionThrottle.Settings settings) {
-        throttle = throttle(settings);
+        throttle = new ConnectionThrottle(
+                settings, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());
     }
 
     /// Whether the throttle allows this handshake.

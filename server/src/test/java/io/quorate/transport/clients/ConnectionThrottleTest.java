@@ -9,12 +9,15 @@ import org.junit.jupiter.api.Test;
 
 /// The test controls the clock and the random numbers.
 final class ConnectionThrottleTest {
+    private static final Blue NO_DROPS = new Blue(-1, 0.02, 0.002, 0);
+    private static final Weights EQUAL = new Weights(1, 1);
+
     private long nowNanos;
     private double random;
 
     @Test
     void withoutABucketAllHandshakesAreAdmitted() {
-        ConnectionThrottle throttle = throttle(Settings.OFF);
+        ConnectionThrottle throttle = throttle(new Settings(0, 1, 1, NO_DROPS, EQUAL));
         for (int i = 0; i < 1000; i++) {
             assertThat(throttle.admits(false)).isTrue();
         }
@@ -23,7 +26,7 @@ final class ConnectionThrottleTest {
 
     @Test
     void theBucketRefillsAtItsRateUpToItsSize() {
-        ConnectionThrottle throttle = throttle(new Settings(3, 100, 2, Blue.OFF, Weights.EQUAL));
+        ConnectionThrottle throttle = throttle(new Settings(3, 100, 2, NO_DROPS, EQUAL));
         assertThat(admitted(throttle)).isEqualTo(3);
         advanceClock(100);
         assertThat(admitted(throttle)).isEqualTo(2);
@@ -35,7 +38,7 @@ final class ConnectionThrottleTest {
 
     @Test
     void resumedSessionsMayCostFewerTokens() {
-        ConnectionThrottle throttle = throttle(new Settings(5, 100, 1, Blue.OFF, new Weights(3, 2)));
+        ConnectionThrottle throttle = throttle(new Settings(5, 100, 1, NO_DROPS, new Weights(3, 2)));
         assertThat(throttle.admits(false)).isTrue();
         assertThat(throttle.admits(false)).isFalse();
         assertThat(throttle.admits(true)).isTrue();
@@ -45,7 +48,7 @@ final class ConnectionThrottleTest {
     @Test
     void dropProbabilityGrowsWhenEmptyAndShrinksWhenFull() {
         Blue blue = new Blue(10, 0.5, 0.25, 0.5);
-        ConnectionThrottle throttle = throttle(new Settings(1, 1000, 1, blue, Weights.EQUAL));
+        ConnectionThrottle throttle = throttle(new Settings(1, 1000, 1, blue, EQUAL));
         random = 0.4;
         assertThat(throttle.admits(false)).isTrue();
         advanceClock(10);

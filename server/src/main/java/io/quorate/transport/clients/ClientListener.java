@@ -173,11 +173,7 @@ public final class ClientListener implements AutoCloseable {
 
     // ---- accepting
 
-    void admitPlain(SocketChannel channel) {
-        admit(channel, Encryption.NONE);
-    }
-
-    private void admit(SocketChannel channel, Encryption encryption) {
+    void admit(SocketChannel channel, Encryption encryption) {
         InetSocketAddress remote = channel.remoteAddress();
         if (remote == null) {
             // The client has already disconnected.

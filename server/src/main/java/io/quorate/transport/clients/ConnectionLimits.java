@@ -5,14 +5,6 @@ import java.util.concurrent.TimeUnit;
 
 /// One connection's share of the global request limits. Owned by the connection's event loop.
 final class ConnectionLimits {
-    /// The decision on the next request.
-    enum Decision {
-        PROCEED,
-        /// Wait until there is capacity.
-        WAIT,
-        /// The request would exceed `largeRequestMaxBytes`.
-        TOO_LARGE
-    }
 
     /// The target size of one client's outstanding replies. Their size is estimated from recent replies: the
     /// larger those were, the fewer requests may be in flight.
@@ -69,22 +61,21 @@ final class ConnectionLimits {
                 || (requests > 0 && (requests + 1L) * expectedReplyBytes > REPLY_WINDOW_BYTES);
     }
 
+    /// Whether there is capacity for the next request.
+    ///
     /// @param whole whether the request has arrived completely
-    Decision decide(int length, boolean whole) {
-        if (requestThrottle.exceedsLarge(length)) {
-            return Decision.TOO_LARGE;
-        }
+    boolean hasRoomFor(int length, boolean whole) {
         if (length > RequestThrottle.LARGE_BYTES && reservedBytes == 0) {
             if (!requestThrottle.reserve(length)) {
-                return Decision.WAIT;
+                return false;
             }
             reservedBytes = length;
         }
         if (whole && requestThrottle.isFull()) {
             waitingSinceNanos = waitingSinceNanos == 0 ? System.nanoTime() : waitingSinceNanos;
-            return Decision.WAIT;
+            return false;
         }
-        return Decision.PROCEED;
+        return true;
     }
 
     /// Queues `connection` until there may be capacity for its next request, which has `length` bytes.

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.AttributeKey;
 import io.quorate.transport.PortUnavailableException;
+import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -47,7 +48,7 @@ public final class InternalConnections {
         Channel port = listener.bind(new InetSocketAddress(socket.getLocalAddress(), 0), channel -> {
             if (expected.equals(channel.remoteAddress())) {
                 channel.attr(INTERNAL).set(true);
-                listener.admitPlain(channel);
+                listener.admit(channel, Encryption.NONE);
                 accepted.countDown();
             } else {
                 var unused = channel.close();

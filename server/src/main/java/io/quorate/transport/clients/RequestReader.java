@@ -52,19 +52,17 @@ record RequestReader(ClientListener listener) {
 
     /// Whether the next request may proceed. If not, its connection is queued or closed.
     private boolean hasRoomFor(ClientConnection connection, int length, boolean whole) {
-        return switch (connection.limits().decide(length, whole)) {
-            case PROCEED -> true;
-            case WAIT -> {
-                connection.limits().enqueue(connection, length);
-                yield false;
-            }
-            case TOO_LARGE -> {
-                connection.close(
-                        CloseReason.TOO_LARGE_REQUESTS,
-                        "length " + length + " in addition to the requests in flight, expected at most "
-                                + listener.settings().requests().large().maxBytes() + " together");
-                yield false;
-            }
-        };
+        if (listener.requestThrottle().exceedsLarge(length)) {
+            connection.close(
+                    CloseReason.TOO_LARGE_REQUESTS,
+                    "length " + length + " in addition to the requests in flight, expected at most "
+                            + listener.settings().requests().large().maxBytes() + " together");
+            return false;
+        }
+        if (!connection.limits().hasRoomFor(length, whole)) {
+            connection.limits().enqueue(connection, length);
+            return false;
+        }
+        return true;
     }
 }

@@ -117,28 +117,28 @@ final class RequestThrottle {
 
     /// Counts a request as in flight.
     void begin(int bytes) {
-        if (isMedium(bytes)) {
-            mediumBytes.addAndGet(bytes);
-        }
-        beginLarge(bytes);
+        count(bytes, bytes);
     }
 
     /// Counts a request as no longer in flight.
     void end(int bytes) {
-        if (isMedium(bytes)) {
-            mediumBytes.addAndGet(-bytes);
-        }
+        count(bytes, -bytes);
         releaseReservation(bytes);
-        endLarge(bytes);
+    }
+
+    /// Changes the totals that a request of this size belongs to.
+    private void count(int bytes, int change) {
+        if (bytes > SMALL_BYTES && bytes <= LARGE_BYTES) {
+            mediumBytes.addAndGet(change);
+        }
+        if (isLarge(bytes)) {
+            large.addAndGet(change);
+        }
     }
 
     /// Counts memory that requests in flight take beyond their own bytes; negative to release it.
     void addOverhead(long bytes) {
         mediumBytes.addAndGet(bytes);
-    }
-
-    private static boolean isMedium(int bytes) {
-        return bytes > SMALL_BYTES && bytes <= LARGE_BYTES;
     }
 
     // ---- the configured limit on large requests
@@ -147,18 +147,6 @@ final class RequestThrottle {
     boolean exceedsLarge(int bytes) {
         TransportSettings.Large configured = limits.large();
         return isLarge(bytes) && large.get() + bytes > configured.maxBytes();
-    }
-
-    private void beginLarge(int bytes) {
-        if (isLarge(bytes)) {
-            large.addAndGet(bytes);
-        }
-    }
-
-    private void endLarge(int bytes) {
-        if (isLarge(bytes)) {
-            large.addAndGet(-bytes);
-        }
     }
 
     private boolean isLarge(int bytes) {

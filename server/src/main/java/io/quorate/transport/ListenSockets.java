@@ -51,22 +51,12 @@ public final class ListenSockets {
     public static Channel bind(ServerBootstrap listener, InetSocketAddress address, String purpose) {
         ChannelFuture bound = listener.bind(resolved(address)).awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new PortUnavailableException(bindFailureMessage(purpose, address, bound.cause()), bound.cause());
+            throw new PortUnavailableException(purpose, address, bound.cause());
         }
         return bound.channel();
     }
 
     static InetSocketAddress resolved(InetSocketAddress address) {
         return address.isUnresolved() ? new InetSocketAddress(address.getHostString(), address.getPort()) : address;
-    }
-
-    /// The message for a failed bind.
-    ///
-    /// @param purpose what the port is for: `clients`, `learners`, `elections`
-    public static String bindFailureMessage(String purpose, InetSocketAddress address, Throwable cause) {
-        return resolved(address).isUnresolved()
-                ? "Cannot listen for %s on %s: the name is not known.".formatted(purpose, address)
-                : "Cannot listen for %s on %s: %s. Is another server running there?"
-                        .formatted(purpose, address, cause.getMessage());
     }
 }

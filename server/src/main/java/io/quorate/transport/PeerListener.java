@@ -36,7 +36,7 @@ public final class PeerListener {
     // Guarded by this.
     private boolean closed;
     private @Nullable Channel channel;
-    private @Nullable Failure failure;
+    private @Nullable PortUnavailableException failure;
     private int pauseMillis = FIRST_PAUSE_MILLIS;
     private long warnedAtNanos;
 
@@ -86,14 +86,8 @@ public final class PeerListener {
     }
 
     /// Why the last bind failed; empty if it succeeded or has not been tried.
-    public synchronized Optional<Failure> failure() {
+    public synchronized Optional<PortUnavailableException> failure() {
         return Optional.ofNullable(failure);
-    }
-
-    public record Failure(String message, Throwable cause) {
-        public boolean isUnknownHost() {
-            return cause instanceof UnknownHostException;
-        }
     }
 
     /// Returns when the port is free again.
@@ -145,7 +139,7 @@ public final class PeerListener {
 
     private void failed(InetSocketAddress at, Throwable cause) {
         // Outside the lock, since it may resolve the name.
-        String message = ListenSockets.bindFailureMessage(purpose, at, cause);
+        var unavailable = new PortUnavailableException(purpose, at, cause);
         synchronized (this) {
             if (closed) {
                 return;
@@ -153,9 +147,9 @@ public final class PeerListener {
             long now = System.nanoTime();
             if (failure == null || now - warnedAtNanos >= WARNING_INTERVAL_NANOS) {
                 warnedAtNanos = now;
-                LOG.warn("{} Trying again.", message);
+                LOG.warn("{} Trying again.", unavailable.getMessage());
             }
-            failure = new Failure(message, cause);
+            failure = unavailable;
             var unused = acceptLoop.schedule(this::resolveAndBind, pauseMillis, TimeUnit.MILLISECONDS);
             pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
         }

@@ -17,6 +17,7 @@ import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.PortUnavailableException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,23 +80,22 @@ public final class ElectionPort implements AutoCloseable {
                     return open.getPort();
                 }
             }
-            List<PeerListener.Failure> failures = listeners.stream()
+            List<PortUnavailableException> failures = listeners.stream()
                     .flatMap(listener -> listener.failure().stream())
                     .toList();
             boolean allHaveFailed = failures.size() == listeners.size();
             if (allHaveFailed
                     && (retriesExhausted(failures, beganAtNanos)
                             || Thread.currentThread().isInterrupted())) {
-                PeerListener.Failure first = failures.getFirst();
-                throw new PortUnavailableException(first.message(), first.cause());
+                throw failures.getFirst();
             }
             LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
-    private boolean retriesExhausted(List<PeerListener.Failure> failures, long beganAtNanos) {
+    private boolean retriesExhausted(List<PortUnavailableException> failures, long beganAtNanos) {
         int tries = settings.bindTries();
-        boolean unresolved = failures.stream().anyMatch(PeerListener.Failure::isUnknownHost);
+        boolean unresolved = failures.stream().anyMatch(failure -> failure.getCause() instanceof UnknownHostException);
         int maxTries = unresolved ? Math.max(tries, TRIES_IF_UNRESOLVED) : tries;
         return tries > 0 && System.nanoTime() - beganAtNanos >= (maxTries - 1) * BIND_RETRY_NANOS;
     }

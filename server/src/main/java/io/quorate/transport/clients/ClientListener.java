@@ -239,7 +239,7 @@ public final class ClientListener implements AutoCloseable {
     /// Read statistics by path.
     public MergedPathStats reads() {
         return new MergedPathStats(deliveries.values().stream()
-                .map(delivery -> delivery.traffic().reads().paths())
+                .map(delivery -> delivery.traffic().readPaths())
                 .toList());
     }
 

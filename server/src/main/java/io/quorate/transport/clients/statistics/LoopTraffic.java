@@ -1,6 +1,7 @@
 package io.quorate.transport.clients.statistics;
 
 import io.quorate.metrics.Distribution;
+import io.quorate.metrics.PathStats;
 import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.metrics.SingleWriterHistogram;
 import io.quorate.model.ErrorCode;
@@ -21,7 +22,8 @@ public final class LoopTraffic {
     private final SingleWriterCounter received = new SingleWriterCounter();
     private final SingleWriterCounter sent = new SingleWriterCounter();
     private final SingleWriterCounter receivedBytes = new SingleWriterCounter();
-    private final ReadCounter reads = new ReadCounter();
+    private final PathStats readPaths = new PathStats();
+    private final ReadCounter reads = new ReadCounter(readPaths);
     private final Map<OpCode, SingleWriterHistogram> latencies = new EnumMap<>(OpCode.class);
     private final Map<OpCode, SingleWriterCounter> failedWrites = new EnumMap<>(OpCode.class);
 
@@ -58,8 +60,8 @@ public final class LoopTraffic {
         return Objects.requireNonNull(failedWrites.get(op));
     }
 
-    public ReadCounter reads() {
-        return reads;
+    public PathStats readPaths() {
+        return readPaths;
     }
 
     /// The constructor adds all operations, so the map never changes.
@@ -73,7 +75,7 @@ public final class LoopTraffic {
         receivedBytes.reset();
         latencies.values().forEach(SingleWriterHistogram::reset);
         failedWrites.values().forEach(SingleWriterCounter::reset);
-        reads.paths().reset();
+        readPaths.reset();
     }
 
     public long received() {

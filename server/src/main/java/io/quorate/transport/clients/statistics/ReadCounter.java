@@ -9,18 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the bytes that the clients of one event loop read. As in ZooKeeper, a read counts the path, the stat,
 /// and the data or the names of the children.
-public final class ReadCounter {
+record ReadCounter(PathStats paths) {
     private static final int STAT_BYTES = 68;
     private static final int NONE = -1;
 
-    private final PathStats paths = new PathStats();
-
-    public PathStats paths() {
-        return paths;
-    }
-
     /// Ignores failed requests, and requests that read no znode.
-    public void count(Request request, Response response) {
+    void count(Request request, Response response) {
         if (request instanceof Request.Watchable watchable) {
             count(watchable.path(), response);
         } else if (request instanceof Request.FilteredList list) {

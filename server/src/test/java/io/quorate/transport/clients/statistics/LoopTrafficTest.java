@@ -23,7 +23,7 @@ final class LoopTrafficTest {
         answer(OpCode.MULTI, new Request.SetData("/written", new byte[1], -1));
         answer(OpCode.MULTI_READ, new Request.Watchable(OpCode.EXISTS, "/read", false));
 
-        assertThat(new MergedPathStats(List.of(traffic.reads().paths())).namespaces())
+        assertThat(new MergedPathStats(List.of(traffic.readPaths())).namespaces())
                 .containsOnlyKeys("read");
     }
 

@@ -173,11 +173,7 @@ public final class ClientListener implements AutoCloseable {
 
     // ---- accepting
 
-    void admitPlain(SocketChannel channel) {
-        admit(channel, Encryption.NONE);
-    }
-
-    private void admit(SocketChannel channel, Encryption encryption) {
+    void admit(SocketChannel channel, Encryption encryption) {
         InetSocketAddress remote = channel.remoteAddress();
         if (remote == null) {
             // The client has already disconnected.
@@ -243,7 +239,7 @@ public final class ClientListener implements AutoCloseable {
     /// Read statistics by path.
     public MergedPathStats reads() {
         return new MergedPathStats(deliveries.values().stream()
-                .map(delivery -> delivery.traffic().reads().paths())
+                .map(delivery -> delivery.traffic().readPaths())
                 .toList());
     }
 

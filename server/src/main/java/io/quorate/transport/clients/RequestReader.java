@@ -10,12 +10,7 @@ import io.quorate.transport.clients.statistics.CloseReason;
 
 /// Reads the requests of a session, frame by frame, while the global limits allow it. Runs on the connection's
 /// event loop.
-final class RequestReader {
-    private final ClientListener listener;
-
-    RequestReader(ClientListener listener) {
-        this.listener = listener;
-    }
+record RequestReader(ClientListener listener) {
 
     /// Returns whether a complete request was consumed.
     boolean read(ClientConnection connection, IncomingFrames incoming) {
@@ -57,19 +52,17 @@ final class RequestReader {
 
     /// Whether the next request may proceed. If not, its connection is queued or closed.
     private boolean hasRoomFor(ClientConnection connection, int length, boolean whole) {
-        return switch (connection.limits().decide(length, whole)) {
-            case PROCEED -> true;
-            case WAIT -> {
-                connection.limits().enqueue(connection, length);
-                yield false;
-            }
-            case TOO_LARGE -> {
-                connection.close(
-                        CloseReason.TOO_LARGE_REQUESTS,
-                        "length " + length + " in addition to the requests in flight, expected at most "
-                                + listener.settings().requests().large().maxBytes() + " together");
-                yield false;
-            }
-        };
+        if (listener.requestThrottle().exceedsLarge(length)) {
+            connection.close(
+                    CloseReason.TOO_LARGE_REQUESTS,
+                    "length " + length + " in addition to the requests in flight, expected at most "
+                            + listener.settings().requests().large().maxBytes() + " together");
+            return false;
+        }
+        if (!connection.limits().hasRoomFor(length, whole)) {
+            connection.limits().enqueue(connection, length);
+            return false;
+        }
+        return true;
     }
 }

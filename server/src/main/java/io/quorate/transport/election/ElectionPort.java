@@ -1,7 +1,5 @@
 package io.quorate.transport.election;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -14,15 +12,15 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Event;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.Inbox;
-import io.quorate.transport.LimitedWarnings;
+import io.quorate.transport.LimitedLog;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.PortUnavailableException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// The port on which servers exchange election notifications.
 ///
-/// One event loop owns all of its state. The methods are thread-safe and, except for `start` and `close`, do
+/// One event loop owns all of its state. The methods are thread-safe and, except for `awaitBound` and `close`, do
 /// not block. The port manages its connections itself, and resends the last notification when a peer
 /// reconnects.
 public final class ElectionPort implements AutoCloseable {
@@ -57,7 +55,7 @@ public final class ElectionPort implements AutoCloseable {
     private final EventLoop loop = loops.next();
     private final Map<ServerId, ElectionPeer> peers = new HashMap<>();
     private Map<ServerId, List<InetSocketAddress>> members = Map.of();
-    private final LimitedWarnings warnings = new LimitedWarnings(LOG);
+    private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
     private int awaitingHello;
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
@@ -69,12 +67,11 @@ public final class ElectionPort implements AutoCloseable {
         this.inbox = inbox;
     }
 
-    /// Listens, and returns the port as soon as one address is bound. The other addresses are retried in the
+    /// Returns the port as soon as one address of {@link #listenAt} is bound. The other addresses are retried in the
     /// background. If none can be bound, it retries for as many seconds as the settings allow.
     ///
     /// @throws PortUnavailableException if no address can be bound
-    public int start() {
-        listenAt(settings.listen(), settings.advertised());
+    public int awaitBound() {
         long beganAtNanos = System.nanoTime();
         while (true) {
             for (PeerListener listener : listeners) {
@@ -83,52 +80,38 @@ public final class ElectionPort implements AutoCloseable {
                     return open.getPort();
                 }
             }
-            List<PeerListener.Failure> failures = listeners.stream()
+            List<PortUnavailableException> failures = listeners.stream()
                     .flatMap(listener -> listener.failure().stream())
                     .toList();
             boolean allHaveFailed = failures.size() == listeners.size();
             if (allHaveFailed
                     && (retriesExhausted(failures, beganAtNanos)
                             || Thread.currentThread().isInterrupted())) {
-                PeerListener.Failure first = failures.getFirst();
-                throw new PortUnavailableException(first.message(), first.cause());
+                throw failures.getFirst();
             }
             LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
-    private boolean retriesExhausted(List<PeerListener.Failure> failures, long beganAtNanos) {
+    private boolean retriesExhausted(List<PortUnavailableException> failures, long beganAtNanos) {
         int tries = settings.bindTries();
-        boolean unresolved = failures.stream().anyMatch(PeerListener.Failure::isUnknownHost);
+        boolean unresolved = failures.stream().anyMatch(failure -> failure.getCause() instanceof UnknownHostException);
         int maxTries = unresolved ? Math.max(tries, TRIES_IF_UNRESOLVED) : tries;
         return tries > 0 && System.nanoTime() - beganAtNanos >= (maxTries - 1) * BIND_RETRY_NANOS;
     }
 
-    /// Moves the port to `addresses`. Connections that were accepted at a removed address are closed: a newer
+    /// Listens on `addresses` only. Connections that were accepted at a removed address are closed: a newer
     /// configuration may assign that address to another server, for which the peer may mistake this one.
     ///
-    /// @param advertised the addresses for this server's hello; empty for the bound addresses
+    /// @param advertised the addresses for this server's hello: `host:port`, with IPv6 literals in brackets
     public synchronized void listenAt(List<InetSocketAddress> addresses, List<String> advertised) {
         if (closed) {
             return;
         }
         this.advertised = List.copyOf(advertised);
-        List<PeerListener> before = listeners;
-        List<PeerListener> after = PeerListener.at(
-                addresses, before, address -> new PeerListener("elections", address, loops, this::admit));
-        listeners = after;
-        for (PeerListener listener : before) {
-            if (!after.contains(listener)) {
-                Channel left = listener.channel();
-                listener.close();
-                EventLoops.execute(loop, () -> peers.values().forEach(peer -> peer.closeIfAcceptedBy(left)));
-            }
-        }
-        after.stream().filter(listener -> !before.contains(listener)).forEach(PeerListener::open);
-    }
-
-    private static String text(InetSocketAddress bound) {
-        return new HostPort(bound.getAddress().getHostAddress(), bound.getPort()).toString();
+        listeners =
+                PeerListener.move(listeners, addresses, at -> PeerListener.open("elections", at, loops, this::admit));
+        EventLoops.execute(loop, () -> peers.values().forEach(ElectionPeer::closeIfListenerIsClosed));
     }
 
     /// Sets the servers and their election addresses. Only these are dialed. A removed server keeps its
@@ -144,7 +127,7 @@ public final class ElectionPort implements AutoCloseable {
         });
     }
 
-    /// Sends this server's newest state to `to`, replacing any unsent older one. Call it only after `start`.
+    /// Sends this server's newest state to `to`, replacing any unsent older one.
     public void notify(ServerId to, ElectionNotification notification) {
         if (to.equals(settings.self())) {
             inbox.post(new Event.NotificationReceived(to, notification));
@@ -191,16 +174,11 @@ public final class ElectionPort implements AutoCloseable {
         security.sasl()
                 .accept(
                         channel,
-                        ElectionPort::helloBytes,
-                        reason -> warnings.warn(
+                        ElectionConnection::helloBytes,
+                        reason -> warnings.log(
                                 "Refused the election connection from {}: {}", channel.remoteAddress(), reason));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
-    }
-
-    private static int helloBytes(ByteBuf in) {
-        byte[] bytes = ByteBufUtil.getBytes(in, in.readerIndex(), in.readableBytes(), true);
-        return ElectionCodec.sizeOfHello(bytes, 0, bytes.length);
     }
 
     void decrementAwaitingHello() {
@@ -212,7 +190,7 @@ public final class ElectionPort implements AutoCloseable {
     ElectionPeer onHello(ElectionCodec.Hello from, Channel channel) {
         ServerId peer = from.server();
         if (peer.equals(settings.self())) {
-            warnings.warn(
+            warnings.log(
                     "{} identifies as server {}, which is this server's id: two servers have the same id",
                     channel.remoteAddress(),
                     peer);
@@ -226,12 +204,12 @@ public final class ElectionPort implements AutoCloseable {
                                 .toList());
             } else if (!members.isEmpty()) {
                 // A starting server listens before it has the members, and dials them then.
-                warnings.warn("Server {} at {} is not in the configuration", peer, channel.remoteAddress());
+                warnings.log("Server {} at {} is not in the configuration", peer, channel.remoteAddress());
             }
             return null;
         }
         if (!members.containsKey(peer) && unconfigured() >= MAX_UNCONFIGURED) {
-            warnings.warn("Too many servers that are not in the configuration; refused {}", channel.remoteAddress());
+            warnings.log("Too many servers that are not in the configuration; refused {}", channel.remoteAddress());
             return null;
         }
         ElectionPeer known = peerOf(peer);
@@ -287,20 +265,12 @@ public final class ElectionPort implements AutoCloseable {
         return inbox;
     }
 
-    LimitedWarnings warnings() {
+    LimitedLog warnings() {
         return warnings;
     }
 
     byte[] hello() {
-        List<String> addresses = advertised;
-        if (addresses.isEmpty()) {
-            addresses = listeners.stream()
-                    .map(PeerListener::boundAddress)
-                    .filter(Objects::nonNull)
-                    .map(ElectionPort::text)
-                    .toList();
-        }
-        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), addresses));
+        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), advertised));
     }
 
     boolean isClosed() {

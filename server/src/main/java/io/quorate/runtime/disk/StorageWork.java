@@ -9,7 +9,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
 import io.quorate.storage.directory.DataDirectory;
-import io.quorate.storage.directory.EpochAdoption;
+import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.MissingZxidException;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.RejoinMarker;
@@ -123,8 +123,8 @@ public final class StorageWork {
             if (command instanceof Effect.Append(LoggedTxn txn)) {
                 unflushed = true;
                 boolean isFull = directory.log().add(txn);
-                if (EpochAdoption.isNeeded(directory, txn.zxid().epoch())) {
-                    EpochAdoption.around(directory, txn.zxid().epoch(), this::flush);
+                if (directory.epochs().needsAdoption(txn.zxid().epoch())) {
+                    directory.epochs().adoptAround(txn.zxid().epoch(), this::flush);
                     unflushed = false;
                 } else if (isFull) {
                     // Report each flush: the replica considers the disk stalled if it reports no progress.
@@ -152,10 +152,9 @@ public final class StorageWork {
         switch (command) {
             case Effect.Append(LoggedTxn txn) -> directory.log().append(txn);
             case Effect.SaveEpochs(long accepted, long current) -> {
-                // The replica does not know of an EpochAdoption.
-                directory
-                        .epochs()
-                        .save(accepted, Math.max(current, directory.epochs().current()));
+                // The replica does not know of an epoch that an append or an installation has adopted.
+                EpochFiles epochs = directory.epochs();
+                epochs.save(accepted, Math.max(current, epochs.current()));
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations(Configurations configurations) ->

@@ -6,34 +6,21 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /// Lines of text, followed by a line with their checksum. ZooKeeper and earlier releases ignore such files.
-final class ChecksummedFile implements SmallFile {
+final class ChecksummedFile extends SmallFile {
     private static final int MAX_BYTES = 1 << 20;
     private static final int CHECKSUM_LINE_CHARS = 9;
-
-    private final Disk disk;
-    private final Path directory;
-    private final String name;
-    private final Path path;
 
     /// What was last read or written; null if the file is not known to exist.
     private volatile @Nullable String known;
 
     ChecksummedFile(Disk disk, Path directory, String name) {
-        this.disk = disk;
-        this.directory = directory;
-        this.name = name;
-        path = directory.resolve(name);
-    }
-
-    boolean exists() throws IOException {
-        return disk.exists(path);
+        super(disk, directory, name);
     }
 
     /// The lines without the checksum; null if the file does not exist.
@@ -49,14 +36,12 @@ final class ChecksummedFile implements SmallFile {
     private @Nullable String readFromDisk() {
         String text;
         try {
-            if (!disk.exists(path)) {
-                return null;
-            }
-            try (InputStream in = disk.read(path, 0)) {
-                text = new String(in.readNBytes(MAX_BYTES), ISO_8859_1);
-            }
+            text = readText(MAX_BYTES);
         } catch (IOException failure) {
             throw Diagnosis.ofRead(path, failure);
+        }
+        if (text == null) {
+            return null;
         }
         String lines = text.substring(0, Math.max(0, text.length() - CHECKSUM_LINE_CHARS));
         if (!text.equals(withChecksum(lines))) {
@@ -73,15 +58,8 @@ final class ChecksummedFile implements SmallFile {
 
     /// Replaces the file atomically and durably.
     void write(String lines) {
-        byte[] content = withChecksum(lines).getBytes(ISO_8859_1);
-        Path unfinished = directory.resolve(DataDirectory.UNFINISHED_PREFIX + name);
         try {
-            try (Disk.Output output = disk.create(unfinished)) {
-                output.write(content, 0, content.length);
-                output.sync();
-            }
-            disk.rename(unfinished, path);
-            disk.syncDirectory(directory);
+            replaceText(withChecksum(lines));
         } catch (IOException cause) {
             throw new StorageFailure(Kind.DIRECTORY, "cannot write " + path, cause);
         }
@@ -92,17 +70,15 @@ final class ChecksummedFile implements SmallFile {
     void delete() {
         known = null;
         try {
-            if (disk.exists(path)) {
-                disk.delete(path);
-                disk.syncDirectory(directory);
-            }
+            deleteDurably();
         } catch (IOException cause) {
             throw new StorageFailure(Kind.DIRECTORY, "cannot delete " + path, cause);
         }
     }
 
     @Override
-    public @Nullable String problem() {
+    @Nullable
+    String problem() {
         String expected = known;
         try {
             if (expected == null) {
@@ -116,15 +92,10 @@ final class ChecksummedFile implements SmallFile {
     }
 
     @Override
-    public void rewrite() {
+    void rewrite() {
         String lines = known;
         if (lines != null) {
             write(lines);
         }
-    }
-
-    @Override
-    public String toString() {
-        return path.toString();
     }
 }

@@ -366,7 +366,7 @@ public final class DataDirectory implements Closeable {
     private void install(SnapshotSource source, OldFiles oldFiles) {
         checkNotDamaged();
         log.stop();
-        EpochAdoption.around(this, source.zxid().epoch(), () -> replaceFiles(source, oldFiles));
+        epochs.adoptAround(source.zxid().epoch(), () -> replaceFiles(source, oldFiles));
     }
 
     private void replaceFiles(SnapshotSource source, OldFiles oldFiles) {

@@ -71,6 +71,35 @@ public final class EpochFiles {
         updateAcceptedCopy();
     }
 
+    /// Whether a txn or a snapshot of `epoch` needs {@link #adoptAround}.
+    public boolean needsAdoption(long epoch) {
+        return epoch > current && epoch <= accepted;
+    }
+
+    /// Lets the history enter an epoch above `currentEpoch`, as it does while a learner catches up.
+    ///
+    /// `currentEpoch` must not be raised first: the server would claim a history that it does not have yet.
+    /// But ZooKeeper does not start on a history that is ahead of `currentEpoch`, unless `currentEpoch.tmp`
+    /// exists. It then adopts the epoch in that file, and ignores the file otherwise. So that file covers the
+    /// time between the two changes.
+    ///
+    /// @param change makes a txn or a snapshot of `epoch` durable, and nothing of a later epoch
+    public void adoptAround(long epoch, Runnable change) {
+        if (!needsAdoption(epoch)) {
+            change.run();
+            return;
+        }
+        try {
+            currentFile.writeUnfinished(epoch);
+            change.run();
+            save(accepted, epoch);
+            currentFile.deleteUnfinished();
+        } catch (IOException failure) {
+            throw new StorageFailure(
+                    Kind.DIRECTORY, "cannot write the epoch " + epoch + " to " + currentFile.unfinished(), failure);
+        }
+    }
+
     /// After `acceptedEpoch`, so that the copy is never the higher one.
     private void updateAcceptedCopy() {
         if (accepted / 10 >= Math.max(1, current)) {

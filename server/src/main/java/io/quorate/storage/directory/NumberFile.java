@@ -4,7 +4,6 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -16,16 +15,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A second line, which ZooKeeper ignores, holds a checksum of the file name and the number. ZooKeeper writes
 /// no second line, so a file without one is accepted.
-public final class NumberFile implements SmallFile {
+public final class NumberFile extends SmallFile {
     /// ZooKeeper's suffix for a file that is being written.
     private static final String UNFINISHED_SUFFIX = ".tmp";
 
     private static final int MAX_BYTES = 64;
-
-    private final Disk disk;
-    private final Path directory;
-    private final String name;
-    private final Path path;
 
     /// What was last read or written; -1 if nothing was.
     private volatile long known = -1;
@@ -33,10 +27,7 @@ public final class NumberFile implements SmallFile {
     private volatile boolean hasChecksum;
 
     public NumberFile(Disk disk, Path directory, String name) {
-        this.disk = disk;
-        this.directory = directory;
-        this.name = name;
-        path = directory.resolve(name);
+        super(disk, directory, name);
     }
 
     /// Returns empty if the file does not exist.
@@ -57,12 +48,9 @@ public final class NumberFile implements SmallFile {
     private record Content(long number, boolean hasChecksum) {}
 
     private @Nullable Content readFromDisk() throws IOException {
-        if (!disk.exists(path)) {
+        String text = readText(MAX_BYTES);
+        if (text == null) {
             return null;
-        }
-        String text;
-        try (InputStream in = disk.read(path, 0)) {
-            text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
         }
         try {
             int end = text.indexOf('\n');
@@ -82,21 +70,14 @@ public final class NumberFile implements SmallFile {
 
     /// Replaces the number atomically and durably.
     public void write(long number) throws IOException {
-        // Not ZooKeeper's temporary name: it may need that file until the rename; see EpochAdoption.
-        Path unfinished = directory.resolve(DataDirectory.UNFINISHED_PREFIX + name);
-        byte[] text = textOf(number).getBytes(StandardCharsets.UTF_8);
-        try (Disk.Output output = disk.create(unfinished)) {
-            output.write(text, 0, text.length);
-            output.sync();
-        }
-        disk.rename(unfinished, path);
-        disk.syncDirectory(directory);
+        replaceText(textOf(number));
         known = number;
         hasChecksum = true;
     }
 
     @Override
-    public @Nullable String problem() {
+    @Nullable
+    String problem() {
         long expected = known;
         try {
             if (expected < 0) {
@@ -117,8 +98,14 @@ public final class NumberFile implements SmallFile {
     }
 
     @Override
-    public void rewrite() throws IOException {
+    void rewrite() throws IOException {
         write(known);
+    }
+
+    /// Writes `number` to ZooKeeper's temporary file, durably.
+    void writeUnfinished(long number) throws IOException {
+        writeSynced(unfinished(), Long.toString(number));
+        disk.syncDirectory(directory);
     }
 
     /// Deletes the temporary file of an interrupted {@link #write}. ZooKeeper would use an epoch in that file,
@@ -129,7 +116,7 @@ public final class NumberFile implements SmallFile {
         }
     }
 
-    private Path unfinished() {
+    Path unfinished() {
         return directory.resolve(name + UNFINISHED_SUFFIX);
     }
 
@@ -137,10 +124,5 @@ public final class NumberFile implements SmallFile {
         CRC32 checksum = new CRC32();
         checksum.update((name + number).getBytes(StandardCharsets.UTF_8));
         return number + "\n" + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n";
-    }
-
-    @Override
-    public String toString() {
-        return path.toString();
     }
 }

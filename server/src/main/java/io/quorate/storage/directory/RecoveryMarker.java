@@ -13,14 +13,10 @@ import java.nio.file.Path;
 public final class RecoveryMarker {
     public static final String NAME = "recovering";
 
-    private final Disk disk;
-    private final Path directory;
     private final NumberFile file;
 
     /// @param directory `version-2` in `dataDir`
     public RecoveryMarker(Disk disk, Path directory) {
-        this.disk = disk;
-        this.directory = directory;
         file = new NumberFile(disk, directory, NAME);
     }
 
@@ -35,12 +31,12 @@ public final class RecoveryMarker {
                         "found " + file + ": 'quorate recover' was interrupted; run it again to complete the recovery");
             }
         } catch (IOException failure) {
-            throw new StorageFailure(Kind.DIRECTORY, "cannot read " + directory, failure);
+            throw new StorageFailure(Kind.DIRECTORY, "cannot read " + file.directory, failure);
         }
     }
 
     public boolean exists() throws IOException {
-        return disk.exists(directory.resolve(NAME));
+        return file.exists();
     }
 
     /// 0 if there is no marker, or it is unreadable.
@@ -57,7 +53,6 @@ public final class RecoveryMarker {
     }
 
     public void remove() throws IOException {
-        disk.delete(directory.resolve(NAME));
-        disk.syncDirectory(directory);
+        file.deleteDurably();
     }
 }

@@ -355,8 +355,10 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    private long freeBytes() {
-        return Math.max(0, capacityBytes - tree.bytesUsed());
+    /// How much `file` may grow. A deleted file uses no capacity.
+    private long freeBytes(StoredFile file) {
+        boolean isLimited = capacityBytes < Long.MAX_VALUE && tree.isLinked(file);
+        return isLimited ? Math.max(0, capacityBytes - tree.bytesUsed()) : Long.MAX_VALUE;
     }
 
     private static IOException full() {
@@ -379,9 +381,11 @@ public final class FaultyDisk implements Disk {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             begin(DiskOperation.WRITE, path);
             int growth = Math.max(0, position + length - file.size());
-            int missing = file.isLinked() ? (int) Math.max(0, growth - freeBytes()) : 0;
+            int missing = (int) Math.max(0, growth - freeBytes(file));
             boolean killed = operations >= killedAt;
-            put(bytes, offset, killed ? killRandom.nextInt(length - missing + 1) : length - missing);
+            int written = killed ? killRandom.nextInt(length - missing + 1) : length - missing;
+            file.write(position, bytes, offset, written);
+            position += written;
             if (killed) {
                 throw stop(new ProcessKilled());
             }
@@ -393,22 +397,14 @@ public final class FaultyDisk implements Disk {
             }
         }
 
-        private void put(byte[] bytes, int offset, int length) {
-            if (position + length > file.size()) {
-                tree.resize(file, position + length);
-            }
-            file.write(position, bytes, offset, length);
-            position += length;
-        }
-
         @Override
         public void extendTo(long sizeBytes) throws IOException {
             if (sizeBytes > file.size()) {
                 operate(DiskOperation.RESIZE, path, () -> {
-                    if (file.isLinked() && sizeBytes - file.size() > freeBytes()) {
+                    if (sizeBytes - file.size() > freeBytes(file)) {
                         throw full();
                     }
-                    tree.resize(file, (int) sizeBytes);
+                    file.resize((int) sizeBytes);
                 });
             }
         }
@@ -416,7 +412,7 @@ public final class FaultyDisk implements Disk {
         @Override
         public void truncateTo(long sizeBytes) throws IOException {
             if (sizeBytes < file.size()) {
-                operate(DiskOperation.RESIZE, path, () -> tree.resize(file, (int) sizeBytes));
+                operate(DiskOperation.RESIZE, path, () -> file.resize((int) sizeBytes));
             }
         }
 

@@ -2,6 +2,7 @@ package io.quorate.storage.memory;
 
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class StoredDirectory {
         return names.get(name);
     }
 
-    Iterable<StoredFile> files() {
+    Collection<StoredFile> files() {
         return names.values();
     }
 
@@ -52,20 +53,11 @@ final class StoredDirectory {
     }
 
     void delete(String name) {
-        StoredFile file = names.get(name);
-        if (file != null) {
-            file.setLinked(false);
-        }
         change(new Change(name, null, null));
     }
 
     void rename(String from, String to) {
-        StoredFile file = names.get(from);
-        StoredFile replaced = names.get(to);
-        if (replaced != null) {
-            replaced.setLinked(false);
-        }
-        change(new Change(from, to, file));
+        change(new Change(from, to, names.get(from)));
     }
 
     /// Adds a file durably, without a pending change.
@@ -93,10 +85,7 @@ final class StoredDirectory {
         unsynced.clear();
         names.clear();
         names.putAll(durable);
-        for (StoredFile file : names.values()) {
-            file.crash(random, mode);
-            file.setLinked(true);
-        }
+        names.values().forEach(file -> file.crash(random, mode));
     }
 
     StoredDirectory copy() {

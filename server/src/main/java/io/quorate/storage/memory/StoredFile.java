@@ -20,23 +20,12 @@ final class StoredFile {
     /// The sectors that the next sync has to write.
     private final BitSet dirty = new BitSet();
 
-    /// Whether the file has a directory entry. A deleted file uses no capacity.
-    private boolean linked = true;
-
     int size() {
         return size;
     }
 
     int durableSize() {
         return durableSize;
-    }
-
-    boolean isLinked() {
-        return linked;
-    }
-
-    void setLinked(boolean hasName) {
-        linked = hasName;
     }
 
     /// The live backing array, of which the first {@link #size} bytes are valid.
@@ -111,7 +100,6 @@ final class StoredFile {
         copy.size = size;
         copy.durableSize = durableSize;
         copy.dirty.or(dirty);
-        copy.linked = linked;
         return copy;
     }
 

@@ -12,15 +12,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// All directories and files, and their total size. Directories are durable as soon as they exist.
+/// All directories and files. Directories are durable as soon as they exist.
 final class StoredTree {
     private final TreeMap<Path, StoredDirectory> directories = new TreeMap<>();
-    private long bytesUsed;
 
     long bytesUsed() {
-        return bytesUsed;
+        return files().mapToLong(StoredFile::size).sum();
+    }
+
+    /// Whether `file` has a directory entry.
+    boolean isLinked(StoredFile file) {
+        return files().anyMatch(file::equals);
+    }
+
+    private Stream<StoredFile> files() {
+        return directories.values().stream().flatMap(names -> names.files().stream());
     }
 
     boolean exists(Path path) {
@@ -79,27 +88,18 @@ final class StoredTree {
         if (file == null) {
             parentOf(path).create(name(path), new StoredFile());
         } else {
-            resize(file, 0);
+            file.resize(0);
         }
     }
 
     void rename(Path from, Path to) throws NoSuchFileException {
         file(from);
-        StoredFile replaced = findFile(to);
-        bytesUsed -= replaced == null ? 0 : replaced.size();
         parentOf(from).rename(name(from), name(to));
     }
 
     void delete(Path path) throws NoSuchFileException {
-        bytesUsed -= file(path).size();
+        file(path);
         parentOf(path).delete(name(path));
-    }
-
-    void resize(StoredFile file, int newSize) {
-        if (file.isLinked()) {
-            bytesUsed += newSize - file.size();
-        }
-        file.resize(newSize);
     }
 
     /// Creates missing directories.
@@ -115,11 +115,6 @@ final class StoredTree {
         StoredFile stored = new StoredFile();
         stored.write(0, content, 0, content.length);
         stored.sync();
-        StoredFile replaced = names.find(name(path));
-        bytesUsed += content.length - (replaced == null ? 0 : replaced.size());
-        if (replaced != null) {
-            replaced.setLinked(false);
-        }
         names.put(name(path), stored);
     }
 
@@ -143,21 +138,15 @@ final class StoredTree {
 
     void wipe() {
         directories.clear();
-        bytesUsed = 0;
     }
 
     void crash(RandomGenerator random, Unsynced unsynced) {
-        bytesUsed = 0;
-        for (StoredDirectory names : directories.values()) {
-            names.crash(random, unsynced);
-            names.files().forEach(file -> bytesUsed += file.size());
-        }
+        directories.values().forEach(names -> names.crash(random, unsynced));
     }
 
     StoredTree copy() {
         StoredTree copy = new StoredTree();
         directories.forEach((path, names) -> copy.directories.put(path, names.copy()));
-        copy.bytesUsed = bytesUsed;
         return copy;
     }
 

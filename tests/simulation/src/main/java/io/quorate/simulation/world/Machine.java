@@ -482,7 +482,7 @@ public final class Machine implements ServerView {
             foreign.setFailing(false);
         }
         disk.failFromOperation(NEVER);
-        disk.capacity(NEVER);
+        disk.capacity(Long.MAX_VALUE);
     }
 
     /// The duration of one write with fsync: 0.5 to 1.5 times the average, and occasionally up to a second

@@ -102,17 +102,8 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
             // For the tiny files of tests and simulations, full-size buffers are a third of all allocation.
             int chunkBytes = Math.clamp(raw.available(), MIN_CHUNK_BYTES, CHUNK_BYTES);
             InputStream in = decompressed(new BufferedInputStream(raw, chunkBytes), compression);
-            SnapshotDecoder decoder = SnapshotDecoder.forFile(sink, maxBufferBytes);
-            byte[] chunk = new byte[chunkBytes];
-            for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-                int consumed = decoder.feed(chunk, 0, read);
-                if (consumed < read) {
-                    break;
-                }
-            }
-            if (!decoder.isComplete()) {
-                throw new MalformedException("it is truncated");
-            }
+            // Bytes after the end are ignored.
+            boolean unused = feed(in, SnapshotDecoder.forFile(sink, maxBufferBytes), chunkBytes);
         }
     }
 
@@ -125,14 +116,8 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         BufferedInputStream buffered = new BufferedInputStream(raw, CHUNK_BYTES);
         InputStream in = decompressed(buffered, compression(buffered));
         SnapshotDecoder decoder = SnapshotDecoder.forFile(sink, maxBufferBytes);
-        byte[] chunk = new byte[CHUNK_BYTES];
-        for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-            if (decoder.feed(chunk, 0, read) < read) {
-                throw new MalformedException("it has extra bytes after its end");
-            }
-        }
-        if (!decoder.isComplete()) {
-            throw new MalformedException("it is truncated");
+        if (!feed(in, decoder, CHUNK_BYTES)) {
+            throw new MalformedException("it has extra bytes after its end");
         }
         Zxid last = decoder.lastZxid();
         if (last == null || last.value() < 0) {
@@ -140,6 +125,19 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
                     + " serializeLastProcessedZxid.enabled=true");
         }
         return last;
+    }
+
+    /// @return false if `in` continues after the end of the snapshot
+    private static boolean feed(InputStream in, SnapshotDecoder decoder, int chunkBytes) throws IOException {
+        byte[] chunk = new byte[chunkBytes];
+        int read = in.read(chunk);
+        while (read >= 0 && decoder.feed(chunk, 0, read) == read) {
+            read = in.read(chunk);
+        }
+        if (!decoder.isComplete()) {
+            throw new MalformedException("it is truncated");
+        }
+        return read < 0;
     }
 
     private static Compression compression(BufferedInputStream in) throws IOException {

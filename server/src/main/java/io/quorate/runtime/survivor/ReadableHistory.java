@@ -12,8 +12,8 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.inspection.OverlayDisk;
-import io.quorate.storage.log.IntactRecords;
 import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.log.LogRepair;
 import io.quorate.storage.log.LogReplayer;
@@ -119,9 +119,11 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
             throws IOException {
         List<String> clauses = new ArrayList<>();
         for (LogFile log : LogFile.in(disk, directory)) {
-            Zxid end = IntactRecords.lastZxid(disk, log, settings.maxRecordBytes());
-            if (end.isAfter(last)) {
-                clauses.add(log.path() + " has later txns, at least up to " + end);
+            try (LogReader reader = LogReader.open(disk, log, settings.maxRecordBytes())) {
+                Zxid end = reader.lastIntactZxid();
+                if (end.isAfter(last)) {
+                    clauses.add(log.path() + " has later txns, at least up to " + end);
+                }
             }
         }
         return clauses;

@@ -73,14 +73,10 @@ public final class FileCheck {
     }
 
     private int firstNeeded() {
-        List<LogFile> logs = files.logs();
-        int first = 0;
-        for (int i = 0; i < logs.size() && !files.snapshots().isEmpty(); i++) {
-            if (logs.get(i).first().isAtMost(files.snapshots().getFirst().zxid().next())) {
-                first = i;
-            }
-        }
-        return first;
+        return files.snapshots().isEmpty()
+                ? 0
+                : LogFile.indexFor(
+                        files.logs(), files.snapshots().getFirst().zxid().next());
     }
 
     private @Nullable FileDamage inSnapshot(SnapshotFile snapshot) throws IOException {

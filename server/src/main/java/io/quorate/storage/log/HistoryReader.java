@@ -37,7 +37,11 @@ public final class HistoryReader implements Closeable {
 
     private Zxid before = Zxid.UNKNOWN;
 
-    private HistoryReader(
+    /// Reads the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later, durable txn.
+    ///
+    /// @param files all log files, oldest first
+    /// @param beginning the first file of the history, if this process created it; its header has no previous zxid
+    HistoryReader(
             Disk disk,
             List<LogFile> files,
             int maxRecordBytes,
@@ -46,35 +50,12 @@ public final class HistoryReader implements Closeable {
             Zxid upTo,
             Consumer<LogFile> suspects) {
         this.disk = disk;
-        this.files = new ArrayDeque<>(files);
+        this.files = new ArrayDeque<>(files.subList(LogFile.indexFor(files, from), files.size()));
         this.maxRecordBytes = maxRecordBytes;
         this.beginning = beginning;
         this.from = from;
         this.upTo = upTo;
         this.suspects = suspects;
-    }
-
-    /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later, durable txn.
-    ///
-    /// @param beginning the first file of the history, if this process created it; its header has no previous zxid
-    static HistoryReader open(
-            Disk disk,
-            Path directory,
-            int maxRecordBytes,
-            @Nullable Path beginning,
-            Zxid from,
-            Zxid upTo,
-            Consumer<LogFile> suspects)
-            throws IOException {
-        List<LogFile> files = LogFile.in(disk, directory);
-        int first = 0;
-        for (int i = 0; i < files.size(); i++) {
-            if (files.get(i).first().isAtMost(from)) {
-                first = i;
-            }
-        }
-        return new HistoryReader(
-                disk, files.subList(first, files.size()), maxRecordBytes, beginning, from, upTo, suspects);
     }
 
     /// The next txn; null once `upTo` has been returned.

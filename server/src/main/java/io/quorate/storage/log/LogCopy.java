@@ -1,5 +1,6 @@
 package io.quorate.storage.log;
 
+import io.quorate.model.Zxid;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
@@ -20,9 +21,7 @@ public final class LogCopy implements Closeable {
     public static LogCopy create(Path file, LogRecords source) throws IOException {
         DataOutputStream out = new DataOutputStream(
                 new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)));
-        out.writeInt(LogFile.MAGIC);
-        out.writeInt(source.version());
-        out.writeLong(source.dbid());
+        out.write(LogFile.header(source.version(), new Zxid(source.dbid())));
         return new LogCopy(out);
     }
 

@@ -3,6 +3,7 @@ package io.quorate.storage.log;
 import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +50,25 @@ public record LogFile(Zxid first, Path path) {
         }
         files.sort(Comparator.comparing(LogFile::first));
         return files;
+    }
+
+    /// The index of the file in which to look for `zxid`: the last that begins at or before it, or else 0.
+    ///
+    /// @param files oldest first
+    public static int indexFor(List<LogFile> files, Zxid zxid) {
+        int index = Math.max(0, files.size() - 1);
+        while (index > 0 && files.get(index).first().isAfter(zxid)) {
+            index--;
+        }
+        return index;
+    }
+
+    static byte[] header(int version, Zxid previous) {
+        return ByteBuffer.allocate(HEADER_BYTES)
+                .putInt(MAGIC)
+                .putInt(version)
+                .putLong(previous.value())
+                .array();
     }
 
     /// The maximum size of a torn tail.

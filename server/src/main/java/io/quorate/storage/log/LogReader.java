@@ -92,15 +92,38 @@ public final class LogReader implements Closeable {
         if (bytes == null) {
             return null;
         }
-        Adler32 adler = new Adler32();
-        adler.update(bytes);
-        if (adler.getValue() != checksum) {
-            problem = "the checksum of the record of " + length + " bytes is 0x" + Long.toHexString(adler.getValue())
+        long found = checksumOf(bytes);
+        if (found != checksum) {
+            problem = "the checksum of the record of " + length + " bytes is 0x" + Long.toHexString(found)
                     + ", expected 0x" + Long.toHexString(checksum);
             return null;
         }
         validBytes += LogFile.RECORD_HEADER_BYTES + length + 1;
-        return new Entry(new Zxid(ByteBuffer.wrap(bytes).getLong(TxnCodec.ZXID_OFFSET)), bytes, validBytes);
+        return new Entry(zxidOf(bytes), bytes, validBytes);
+    }
+
+    /// Reads past damage, to tell an operator how much a cut loses. Skips records with a wrong checksum, and ends at a
+    /// damaged length.
+    ///
+    /// @return the highest zxid that the file is known to have had
+    public Zxid lastIntactZxid() throws IOException {
+        Zxid last = file.first();
+        for (byte[] txn = nextUnverified(); txn != null; txn = nextUnverified()) {
+            if (checksumOf(txn) == checksum) {
+                last = Zxid.max(last, zxidOf(txn));
+            }
+        }
+        return last;
+    }
+
+    static long checksumOf(byte[] txn) {
+        Adler32 adler = new Adler32();
+        adler.update(txn);
+        return adler.getValue();
+    }
+
+    static Zxid zxidOf(byte[] txn) {
+        return new Zxid(ByteBuffer.wrap(txn).getLong(TxnCodec.ZXID_OFFSET));
     }
 
     /// The txn of the next complete record, without verifying its {@link #checksum()}; null if there is none.

@@ -2,13 +2,10 @@ package io.quorate.storage.log;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
-import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.storage.RealDisk;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the records of one log file for tools that dump or repair it, including records with a wrong checksum.
@@ -20,13 +17,11 @@ public final class LogRecords implements Closeable {
         }
 
         public Zxid zxid() {
-            return new Zxid(ByteBuffer.wrap(txn).getLong(TxnCodec.ZXID_OFFSET));
+            return LogReader.zxidOf(txn);
         }
 
         public long computeChecksum() {
-            Adler32 adler = new Adler32();
-            adler.update(txn);
-            return adler.getValue();
+            return LogReader.checksumOf(txn);
         }
     }
 

@@ -55,12 +55,7 @@ public final class LogReplayer {
 
     /// @return the last zxid of the history
     public Zxid replay() throws IOException {
-        int firstNeeded = 0;
-        for (int i = 0; i < files.size(); i++) {
-            if (files.get(i).first().isAtMost(base.next())) {
-                firstNeeded = i;
-            }
-        }
+        int firstNeeded = LogFile.indexFor(files, base.next());
         // Also read the preceding file, for txns that learners may need. Errors in that file are ignored.
         for (int i = Math.max(0, firstNeeded - 1); i < files.size(); i++) {
             replay(files.get(i), i >= firstNeeded);

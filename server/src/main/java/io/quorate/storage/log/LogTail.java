@@ -1,5 +1,6 @@
 package io.quorate.storage.log;
 
+import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,11 +43,9 @@ public enum LogTail {
     }
 
     private static LogTail classifyHeader(byte[] tail, int used) {
-        byte[] header = ByteBuffer.allocate(Long.BYTES)
-                .putInt(LogFile.MAGIC)
-                .putInt(LogFile.VERSION)
-                .array();
-        int known = Math.min(used, header.length);
+        byte[] header = LogFile.header(LogFile.VERSION, Zxid.ZERO);
+        // The previous zxid may be any.
+        int known = Math.min(used, LogFile.HEADER_BYTES - Long.BYTES);
         if (used <= LogFile.HEADER_BYTES && Arrays.mismatch(tail, 0, known, header, 0, known) < 0) {
             return CUT;
         }

@@ -173,7 +173,8 @@ public final class TxnLog {
     /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later,
     /// durable txn. Any thread may call this.
     public HistoryReader history(Zxid from, Zxid upTo) throws IOException {
-        return HistoryReader.open(disk, directory, settings.maxRecordBytes(), firstFile, from, upTo, suspects);
+        return new HistoryReader(
+                disk, LogFile.in(disk, directory), settings.maxRecordBytes(), firstFile, from, upTo, suspects);
     }
 
     /// @param consumer is told of a file that a {@link HistoryReader} could not read to its end; must not block
@@ -232,11 +233,7 @@ public final class TxnLog {
         Path unfinished = directory.resolve(UNFINISHED);
         Disk.Output output = isSyncedAndExtended ? disk.createLog(unfinished) : disk.create(unfinished);
         file = output;
-        JuteWriter header = new JuteWriter(LogFile.HEADER_BYTES);
-        header.writeInt(LogFile.MAGIC);
-        header.writeInt(LogFile.VERSION);
         Zxid previous = Zxid.max(durable, Zxid.ZERO);
-        header.writeLong(previous.value());
         if (previous.equals(Zxid.ZERO)) {
             firstFile = newFile.path();
         }
@@ -244,8 +241,8 @@ public final class TxnLog {
         fileSizeBytes = LogFile.HEADER_BYTES;
         // Extend the file first, so that sectors lost in a crash read as zeros; see LogTail.
         preallocate(output, LogFile.HEADER_BYTES + unwrittenBytes);
-        output.write(header.buffer(), 0, header.size());
-        fileUsedBytes = header.size();
+        output.write(LogFile.header(LogFile.VERSION, previous), 0, LogFile.HEADER_BYTES);
+        fileUsedBytes = LogFile.HEADER_BYTES;
         return output;
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The file system operations that storage needs. No change is durable before a sync: {@link Output#sync} for
@@ -55,6 +56,41 @@ public interface Disk {
     /// @return null if the file is already locked
     @Nullable
     Closeable lock(Path file) throws IOException;
+
+    /// Reads from `offset`, up to `maxBytes` or to the end.
+    default byte[] readBytes(Path file, long offset, int maxBytes) throws IOException {
+        try (InputStream in = read(file, offset)) {
+            return in.readNBytes(maxBytes);
+        }
+    }
+
+    /// Creates or overwrites `file`. The caller must sync the directory.
+    default void writeSynced(Path file, byte[] content) throws IOException {
+        try (Output output = create(file)) {
+            output.write(content, 0, content.length);
+            output.sync();
+        }
+    }
+
+    /// Replaces `file` atomically and durably, by way of `temporary` in the same directory.
+    default void replace(Path file, Path temporary, byte[] content) throws IOException {
+        writeSynced(temporary, content);
+        rename(temporary, file);
+        syncDirectoryOf(file);
+    }
+
+    /// Does nothing if `file` does not exist.
+    default void deleteDurably(Path file) throws IOException {
+        if (exists(file)) {
+            delete(file);
+            syncDirectoryOf(file);
+        }
+    }
+
+    /// @param file has a parent
+    default void syncDirectoryOf(Path file) throws IOException {
+        syncDirectory(Objects.requireNonNull(file.getParent()));
+    }
 
     /// A file that is being written.
     interface Output extends Closeable {

@@ -68,12 +68,8 @@ record RestoreTarget(Path data, Path log) {
     }
 
     void writeId(long id) throws IOException {
-        byte[] line = (id + "\n").getBytes(US_ASCII);
         Path file = data.resolve("myid");
-        try (Disk.Output out = DISK.create(file)) {
-            out.write(line, 0, line.length);
-            out.sync();
-        }
+        DISK.writeSynced(file, (id + "\n").getBytes(US_ASCII));
         DISK.syncDirectory(data);
         LocalFiles.passToOwnerOfDirectory(file);
     }

@@ -12,7 +12,6 @@ import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -66,9 +65,8 @@ public final class MembershipFiles {
             if (current.version() > 0) {
                 saveCurrent(current);
             }
-            if (!configurations.isChanging() && disk.exists(sibling(DYNAMIC + "next"))) {
-                disk.delete(sibling(DYNAMIC + "next"));
-                disk.syncDirectory(directory());
+            if (!configurations.isChanging()) {
+                disk.deleteDurably(sibling(DYNAMIC + "next"));
             }
         } catch (IOException cause) {
             throw new StorageFailure(Kind.DIRECTORY, "cannot write the configuration beside " + file, cause);
@@ -94,7 +92,7 @@ public final class MembershipFiles {
     /// @throws StorageFailure if the sync fails
     public void syncDirectory() {
         try {
-            disk.syncDirectory(directory());
+            disk.syncDirectoryOf(file);
         } catch (IOException cause) {
             throw new StorageFailure(
                     Kind.DIRECTORY, "cannot make the configuration beside " + file + " durable", cause);
@@ -214,19 +212,12 @@ public final class MembershipFiles {
         return backslashes % 2 == 1;
     }
 
-    private Path directory() {
-        Path parent = file.getParent();
-        return parent == null ? file : parent;
-    }
-
     private Path sibling(String suffix) {
-        return directory().resolve(file.getFileName() + suffix);
+        return file.resolveSibling(file.getFileName() + suffix);
     }
 
     private String read(Path path) throws IOException {
-        try (InputStream in = disk.read(path, 0)) {
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-        }
+        return new String(disk.readBytes(path, 0, Integer.MAX_VALUE), StandardCharsets.ISO_8859_1);
     }
 
     private void write(Path path, String text) throws IOException {
@@ -234,12 +225,7 @@ public final class MembershipFiles {
         if (disk.exists(path) && Arrays.equals(bytes, read(path).getBytes(StandardCharsets.ISO_8859_1))) {
             return;
         }
-        Path temporary = directory().resolve(path.getFileName() + ".tmp");
-        try (Disk.Output output = disk.create(temporary)) {
-            output.write(bytes, 0, bytes.length);
-            output.sync();
-        }
-        disk.rename(temporary, path);
-        disk.syncDirectory(directory());
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        disk.replace(path, temporary, bytes);
     }
 }

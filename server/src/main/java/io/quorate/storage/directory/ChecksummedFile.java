@@ -70,7 +70,7 @@ final class ChecksummedFile extends SmallFile {
     void delete() {
         known = null;
         try {
-            deleteDurably();
+            disk.deleteDurably(path);
         } catch (IOException cause) {
             throw new StorageFailure(Kind.DIRECTORY, "cannot delete " + path, cause);
         }

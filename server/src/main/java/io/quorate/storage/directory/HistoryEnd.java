@@ -29,7 +29,6 @@ public final class HistoryEnd {
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{16}) ([0-9a-f]{16})\n");
 
     private final Disk disk;
-    private final Path directory;
     private final Path path;
     private final ChecksummedFile file;
     private final Supplier<Zxid> durable;
@@ -41,7 +40,6 @@ public final class HistoryEnd {
 
     HistoryEnd(Disk disk, Path directory, Supplier<Zxid> durable) {
         this.disk = disk;
-        this.directory = directory;
         this.durable = durable;
         path = directory.resolve(NAME);
         file = new ChecksummedFile(disk, directory, NAME);
@@ -101,7 +99,7 @@ public final class HistoryEnd {
                 }
             }
             if (isNew) {
-                disk.syncDirectory(directory);
+                disk.syncDirectoryOf(path);
             }
             written = zxid;
             hasWarned = false;

@@ -22,10 +22,7 @@ record InitializeFiles(Disk disk, List<Path> directories) {
     /// Durably: a file that came back after a power failure would declare the next loss of data harmless.
     void delete() throws IOException {
         for (Path directory : directories) {
-            if (disk.exists(directory.resolve(NAME))) {
-                disk.delete(directory.resolve(NAME));
-                disk.syncDirectory(directory);
-            }
+            disk.deleteDurably(directory.resolve(NAME));
         }
     }
 }

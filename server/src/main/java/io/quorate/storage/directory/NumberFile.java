@@ -104,7 +104,7 @@ public final class NumberFile extends SmallFile {
 
     /// Writes `number` to ZooKeeper's temporary file, durably.
     void writeUnfinished(long number) throws IOException {
-        writeSynced(unfinished(), Long.toString(number));
+        disk.writeSynced(unfinished(), Long.toString(number).getBytes(StandardCharsets.US_ASCII));
         disk.syncDirectory(directory);
     }
 

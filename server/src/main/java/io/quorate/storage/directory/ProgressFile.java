@@ -6,7 +6,6 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.storage.Disk;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 import org.slf4j.Logger;
@@ -34,12 +33,10 @@ public final class ProgressFile {
             if (!disk.exists(path)) {
                 return Progress.NONE;
             }
-            try (InputStream file = disk.read(path, 0)) {
-                JuteReader in = new JuteReader(file.readNBytes(MAX_BYTES));
-                byte[] body = in.readBuffer();
-                if (body != null && in.readLong() == checksumOf(body)) {
-                    return Progress.read(new JuteReader(body));
-                }
+            JuteReader in = new JuteReader(disk.readBytes(path, 0, MAX_BYTES));
+            byte[] body = in.readBuffer();
+            if (body != null && in.readLong() == checksumOf(body)) {
+                return Progress.read(new JuteReader(body));
             }
         } catch (IOException | MalformedException unreadable) {
             LOG.debug("Cannot read {}", path, unreadable);

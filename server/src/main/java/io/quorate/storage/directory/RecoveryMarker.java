@@ -53,6 +53,6 @@ public final class RecoveryMarker {
     }
 
     public void remove() throws IOException {
-        file.deleteDurably();
+        file.disk.deleteDurably(file.path);
     }
 }

@@ -70,9 +70,7 @@ public final class SetAside {
             if (!file.equals(accepted) || !keepsAccepted) {
                 add(file);
                 // One at a time, so that ZooKeeper finds a prefix of the history after a power failure.
-                data.disk()
-                        .syncDirectory(
-                                file.startsWith(data.logDirectory()) ? data.logDirectory() : data.snapshotDirectory());
+                data.disk().syncDirectoryOf(file);
             }
         }
         data.disk().syncDirectory(data.logDirectory());

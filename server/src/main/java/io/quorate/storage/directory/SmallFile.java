@@ -2,7 +2,6 @@ package io.quorate.storage.directory;
 
 import io.quorate.storage.Disk;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -34,38 +33,14 @@ abstract class SmallFile {
 
     /// Null if the file does not exist.
     final @Nullable String readText(int maxBytes) throws IOException {
-        if (!exists()) {
-            return null;
-        }
-        try (InputStream in = disk.read(path, 0)) {
-            return new String(in.readNBytes(maxBytes), StandardCharsets.ISO_8859_1);
-        }
+        return exists() ? new String(disk.readBytes(path, 0, maxBytes), StandardCharsets.ISO_8859_1) : null;
     }
 
     /// Replaces the file atomically and durably.
     final void replaceText(String text) throws IOException {
         // Not ZooKeeper's temporary name: it may need that file until the rename; see EpochFiles.adoptAround.
         Path unfinished = directory.resolve(DataDirectory.UNFINISHED_PREFIX + name);
-        writeSynced(unfinished, text);
-        disk.rename(unfinished, path);
-        disk.syncDirectory(directory);
-    }
-
-    /// The caller must sync the directory.
-    final void writeSynced(Path file, String text) throws IOException {
-        byte[] content = text.getBytes(StandardCharsets.ISO_8859_1);
-        try (Disk.Output output = disk.create(file)) {
-            output.write(content, 0, content.length);
-            output.sync();
-        }
-    }
-
-    /// Does nothing if the file does not exist.
-    final void deleteDurably() throws IOException {
-        if (exists()) {
-            disk.delete(path);
-            disk.syncDirectory(directory);
-        }
+        disk.replace(path, unfinished, text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Override

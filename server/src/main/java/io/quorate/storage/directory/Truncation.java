@@ -84,15 +84,11 @@ final class Truncation {
         }
         for (Path file : toDelete) {
             disk.delete(file);
-            disk.syncDirectory(parent(file));
+            disk.syncDirectoryOf(file);
         }
         if (lastKeptFile != null) {
             truncateFile(lastKeptFile);
         }
-    }
-
-    private Path parent(Path file) {
-        return file.startsWith(logDirectory) ? logDirectory : snapshotDirectory;
     }
 
     /// Removes the txns after the zxid from `file`, durably.

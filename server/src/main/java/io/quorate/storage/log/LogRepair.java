@@ -4,7 +4,6 @@ import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
 import io.quorate.storage.log.LogReader.Entry;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -63,10 +62,7 @@ public record LogRepair(Disk disk, Path directory, LogSettings settings) {
     /// are the same, so a crash during the rewrite is harmless.
     private void rewriteTail(LogFile file, long validBytes, boolean truncate) throws IOException {
         long from = Math.max(0, validBytes - LogFile.maxTornBytes(settings.maxRecordBytes()));
-        byte[] end;
-        try (InputStream in = disk.read(file.path(), from)) {
-            end = in.readNBytes((int) (validBytes - from));
-        }
+        byte[] end = disk.readBytes(file.path(), from, (int) (validBytes - from));
         try (Disk.Output output = disk.open(file.path(), from)) {
             if (truncate) {
                 output.truncateTo(validBytes);

@@ -82,16 +82,11 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
             return false;
         }
         return switch (compression) {
-            case NONE -> Arrays.equals(bytesAt(disk, size - SECTION_END.length, SECTION_END.length), SECTION_END);
-            case GZIP -> Arrays.equals(bytesAt(disk, 0, GZIP_MAGIC.length), GZIP_MAGIC);
-            case SNAPPY -> Arrays.equals(bytesAt(disk, 0, SnappyStream.MAGIC.length), SnappyStream.MAGIC);
+            case NONE ->
+                Arrays.equals(disk.readBytes(path, size - SECTION_END.length, SECTION_END.length), SECTION_END);
+            case GZIP -> Arrays.equals(disk.readBytes(path, 0, GZIP_MAGIC.length), GZIP_MAGIC);
+            case SNAPPY -> Arrays.equals(disk.readBytes(path, 0, SnappyStream.MAGIC.length), SnappyStream.MAGIC);
         };
-    }
-
-    private byte[] bytesAt(Disk disk, long offset, int length) throws IOException {
-        try (InputStream in = disk.read(path, offset)) {
-            return in.readNBytes(length);
-        }
     }
 
     /// Reads the whole snapshot and verifies its checksums.

@@ -13,7 +13,6 @@ import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.MissingZxidException;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.RejoinMarker;
-import io.quorate.storage.directory.StoredRoster;
 import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -81,7 +80,7 @@ public final class StorageWork {
 
     static Recovered recover(DataDirectory directory, TreeLoader<Tree> loader, boolean mayHeal) {
         RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
-        StoredRoster roster = directory.roster();
+        Roster roster = new RosterFile(directory.rosterFile()).read();
         return new Recovered(
                 loaded.state(),
                 loaded.recent(),
@@ -91,13 +90,7 @@ public final class StorageWork {
                 directory.wasDeclaredNew(),
                 new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
                 directory.peerTxnLimits().read(),
-                new Roster(
-                        roster.recoveredEpoch(),
-                        roster.formerMembers(),
-                        roster.memoryLimits(),
-                        roster.birthMillis(),
-                        roster.lastBackupMillis(),
-                        roster.joinedMillis()),
+                roster,
                 directory.progress().read(),
                 directory.settings().forceSync());
     }
@@ -162,14 +155,7 @@ public final class StorageWork {
                         .save(configurations);
             case Effect.SavePeerTxnLimits(var bytes) ->
                 directory.peerTxnLimits().write(bytes);
-            case Effect.SaveRoster(Roster roster) ->
-                directory.saveRoster(new StoredRoster(
-                        roster.recoveredEpoch(),
-                        roster.formerMembers(),
-                        roster.memoryLimits(),
-                        roster.birthMillis(),
-                        roster.lastBackupMillis(),
-                        roster.joinedMillis()));
+            case Effect.SaveRoster(Roster roster) -> new RosterFile(directory.rosterFile()).write(roster);
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
             case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) ->
                 directory.lostWrites().keep(committed, snapshot);

@@ -6,6 +6,8 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.RosterFile;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
@@ -15,7 +17,6 @@ import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.directory.StorageSettings;
-import io.quorate.storage.directory.StoredRoster;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -63,7 +64,7 @@ public final class Survivor implements AutoCloseable {
                 ? Math.max(
                         lastEpoch, inspection.currentEpoch(snapshots).number().orElse(0))
                 : lastEpoch;
-        recoveredEpoch = directory.roster().recoveredEpoch();
+        recoveredEpoch = new RosterFile(directory.rosterFile()).read().recoveredEpoch();
         isRejoining = directory.rejoinMarker() != RejoinMarker.NONE;
         isInterrupted = marker.exists();
         long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), recoveredEpoch);
@@ -160,8 +161,8 @@ public final class Survivor implements AutoCloseable {
                 directory.replaceState(withoutSessions(history.tree(), start, wallMillis));
             }
             replaceEpoch(EpochFiles.CURRENT, epoch);
-            directory.saveRoster(new StoredRoster(
-                    epoch, Set.of(), Map.of(), directory.roster().birthMillis()));
+            RosterFile roster = new RosterFile(directory.rosterFile());
+            roster.write(new Roster(epoch, Set.of(), Map.of(), roster.read().birthMillis(), 0, 0));
             directory.saveRejoin(RejoinMarker.NONE);
             saveMembers.run();
             marker.remove();

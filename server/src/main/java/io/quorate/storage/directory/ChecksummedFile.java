@@ -12,7 +12,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /// Lines of text, followed by a line with their checksum. ZooKeeper and earlier releases ignore such files.
-final class ChecksummedFile extends SmallFile {
+public final class ChecksummedFile extends SmallFile {
     private static final int MAX_BYTES = 1 << 20;
     private static final int CHECKSUM_LINE_CHARS = 9;
 
@@ -26,8 +26,7 @@ final class ChecksummedFile extends SmallFile {
     /// The lines without the checksum; null if the file does not exist.
     ///
     /// @throws StorageFailure if the file is damaged, or cannot be opened
-    @Nullable
-    String read() {
+    public @Nullable String read() {
         String lines = readFromDisk();
         known = lines;
         return lines;
@@ -57,7 +56,7 @@ final class ChecksummedFile extends SmallFile {
     }
 
     /// Replaces the file atomically and durably.
-    void write(String lines) {
+    public void write(String lines) {
         try {
             replaceText(withChecksum(lines));
         } catch (IOException cause) {

@@ -163,7 +163,7 @@ public final class DataDirectory implements Closeable {
         if (checksCompleteness && !initialized && rejoinMarker() == RejoinMarker.NONE) {
             epochs.checkAcceptedHasAllDigits();
             epochs.checkCurrentIsKnown(loaded.lastLogged());
-            if (rejoinFiles.hasRoster()) {
+            if (rosterFile().exists()) {
                 epochs.checkCurrentHasAllDigits(loaded.lastLogged());
             }
         }
@@ -282,13 +282,9 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    public StoredRoster roster() {
-        return rejoinFiles.readRoster();
-    }
-
-    /// Returns once the roster is durable.
-    public void saveRoster(StoredRoster roster) {
-        rejoinFiles.saveRoster(roster);
+    /// Holds the replica's `Roster`, on which storage must not depend.
+    public ChecksummedFile rosterFile() {
+        return rejoinFiles.roster();
     }
 
     public ProgressFile progress() {

@@ -2,7 +2,6 @@ package io.quorate.storage.directory;
 
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -31,30 +30,9 @@ public final class RejoinFiles {
         markerFile = new ChecksummedFile(disk, directory, MARKER);
     }
 
-    /// A damaged roster is replaced by an empty one. The other servers report its content again.
-    StoredRoster readRoster() {
-        try {
-            String text = rosterFile.read();
-            return text == null ? StoredRoster.EMPTY : StoredRoster.parse(text);
-        } catch (NumberFormatException malformed) {
-            LOG.warn("{} is malformed; rewriting it", rosterFile);
-        } catch (StorageFailure failure) {
-            if (!failure.isDamage()) {
-                throw failure;
-            }
-            LOG.warn("{}; rewriting it", failure.getMessage());
-        }
-        saveRoster(StoredRoster.EMPTY);
-        return StoredRoster.EMPTY;
-    }
-
-    /// If so, this release or a later one has used the directory.
-    boolean hasRoster() throws IOException {
-        return rosterFile.exists();
-    }
-
-    void saveRoster(StoredRoster roster) {
-        rosterFile.write(roster.text());
+    /// If it exists, this release or a later one has used the directory.
+    ChecksummedFile roster() {
+        return rosterFile;
     }
 
     /// Reads the marker. Whatever is not understood counts as {@link RejoinMarker#EMPTY}, which is always safe.

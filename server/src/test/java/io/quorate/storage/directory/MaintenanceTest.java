@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.model.Zxid;
+import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.RosterFile;
 import io.quorate.storage.log.HistoryReader;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.memory.FaultyDisk;
@@ -166,7 +168,7 @@ class MaintenanceTest {
     void smallFilesAreWrittenAgain() {
         Running server = new Running();
         server.data.recordStart(5000);
-        server.data.saveRoster(StoredRoster.EMPTY);
+        new RosterFile(server.data.rosterFile()).write(Roster.EMPTY);
         assertThat(server.maintenance.smallFileProblem()).isNull();
         for (String name : List.of(EpochFiles.ACCEPTED, EpochFiles.CURRENT, StartTimes.NAME, RejoinFiles.ROSTER)) {
             server.files.damage(name);

@@ -5,7 +5,6 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.FileCheck;
 import io.quorate.storage.directory.FileDamage;
 import io.quorate.storage.directory.Maintenance;
-import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.log.LogFile;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -73,16 +72,12 @@ final class BackgroundCheck implements Runnable {
     }
 
     private void checkAll() throws IOException, InterruptedException {
-        if (isRejoining()) {
+        if (!directory.isWhole()) {
+            // A leader is about to replace or complete the files.
             return;
         }
         healSmallFiles();
         heal(new FileCheck(directory, this::afterRead).inAllFiles());
-    }
-
-    /// A leader is about to replace or complete the files.
-    private boolean isRejoining() {
-        return directory.damage() != null || directory.rejoinMarker() != RejoinMarker.NONE;
     }
 
     private void afterRead(int bytes) {
@@ -104,7 +99,7 @@ final class BackgroundCheck implements Runnable {
         long began = System.nanoTime();
         for (long left = nanos; left > 0; left = nanos - (System.nanoTime() - began)) {
             LogFile suspect = suspects.poll(left, TimeUnit.NANOSECONDS);
-            if (suspect != null && !isRejoining()) {
+            if (suspect != null && directory.isWhole()) {
                 try {
                     heal(atFullSpeed().near(suspect));
                 } catch (IOException e) {

@@ -6,12 +6,10 @@ import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.DiskGuards;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.SpaceGauge.Reading;
-import io.quorate.runtime.disk.SpaceGauge.Volume;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.Maintenance;
-import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -125,7 +123,7 @@ public final class DiskCare {
                 snapshotBytes = snapshotBytesOf(counts.znodes(), counts.approximateSizeBytes());
                 Thread.sleep(measure(server.diskCondition()));
                 maintenance.recordHistoryEnd();
-                if (awaitsPeers && directory.damage() == null && directory.rejoinMarker() == RejoinMarker.NONE) {
+                if (awaitsPeers && directory.isWhole()) {
                     awaitsPeers = false;
                     LOG.info("Healed: this server has its history from the leader, and votes again");
                     server.diskCondition().onDamageHealed(System.currentTimeMillis());
@@ -143,7 +141,7 @@ public final class DiskCare {
         condition.setSpace(
                 spaceOf(directories.data(), space.data(), condition.dataSpace()),
                 spaceOf(directories.log(), space.log(), condition.logSpace()));
-        if (space.isBelow(SpaceLevels::purgeBytes) && shortage.availablePermits() == 0) {
+        if (space.isBelow(Volume::purgeBytes) && shortage.availablePermits() == 0) {
             shortage.release();
         }
         long freeBytes = Math.min(space.data().freeBytes(), space.log().freeBytes());
@@ -152,11 +150,10 @@ public final class DiskCare {
 
     /// A low disk needs a tenth more to recover, so that each snapshot does not end and begin the condition.
     private static DiskSpace spaceOf(Path path, Volume volume, @Nullable DiskSpace before) {
-        SpaceLevels levels = volume.levels();
-        long lowBytes = levels.totalBytes() > 0 ? levels.announceBytes() : 0;
+        long lowBytes = volume.totalBytes() > 0 ? volume.announceBytes() : 0;
         boolean wasLow = before != null && before.isLow();
         return new DiskSpace(
-                path, volume.freeBytes(), levels.totalBytes(), wasLow ? lowBytes + lowBytes / 10 : lowBytes);
+                path, volume.freeBytes(), volume.totalBytes(), wasLow ? lowBytes + lowBytes / 10 : lowBytes);
     }
 
     private void reclaim(SpaceReclaimer allowed, Checkpoints checkpoints) {

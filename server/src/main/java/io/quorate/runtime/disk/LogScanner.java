@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class LogScanner {
     private static final Logger LOG = LoggerFactory.getLogger(LogScanner.class);
 
+    private static final int CHUNK_BYTES = 64 << 10;
+
     private final TxnLog log;
     private final Consumer<Event> done;
     private final FatalErrorHandler fatalErrors;
@@ -41,7 +43,7 @@ public final class LogScanner {
     }
 
     public MissedTxns read(Effect.SendLog command) {
-        return new MissedTxns(log, command);
+        return new MissedTxns(log, command, CHUNK_BYTES);
     }
 
     public void stop() {

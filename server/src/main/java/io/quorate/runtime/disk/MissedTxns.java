@@ -15,17 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Streams the txns that a learner has missed from the log files, each as a proposal and a commit.
 public final class MissedTxns implements LongMessage {
-    private static final int CHUNK_BYTES = 64 << 10;
 
     private final TxnLog log;
     private final Effect.SendLog command;
     private final int chunkBytes;
     private final JuteWriter out = new JuteWriter();
     private @Nullable HistoryReader txns;
-
-    MissedTxns(TxnLog log, Effect.SendLog command) {
-        this(log, command, CHUNK_BYTES);
-    }
 
     /// @param chunkBytes a chunk ends with the txn that reaches this size
     public MissedTxns(TxnLog log, Effect.SendLog command, int chunkBytes) {

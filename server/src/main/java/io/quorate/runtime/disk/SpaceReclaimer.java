@@ -42,14 +42,14 @@ final class SpaceReclaimer {
     void reclaim(int retainCount, long snapshotBytes, @Nullable Checkpoints checkpoints)
             throws IOException, InterruptedException {
         Reading space = gauge.read(snapshotBytes);
-        if (space.isBelow(SpaceLevels::purgeBytes)) {
+        if (space.isBelow(Volume::purgeBytes)) {
             report(
                     space,
                     purge(retainCount, checkpoints),
                     "files that the newest " + retainCount + " snapshots make superfluous");
             space = gauge.read(snapshotBytes);
         }
-        if (space.isBelow(SpaceLevels::urgentBytes)) {
+        if (space.isBelow(Volume::urgentBytes)) {
             report(space, purge(1, checkpoints), "files that the newest snapshot makes superfluous");
             space = gauge.read(snapshotBytes);
         }
@@ -58,7 +58,7 @@ final class SpaceReclaimer {
             report(space, bytes == null ? 0 : bytes, "files that a snapshot, taken for this, makes superfluous");
             space = gauge.read(snapshotBytes);
         }
-        if (space.isBelow(levels -> levels.urgentBytes() / 2)) {
+        if (space.isBelow(volume -> volume.urgentBytes() / 2)) {
             report(space, maintenance.deleteSetAside(), "damaged files that had been set aside");
         }
     }
@@ -82,8 +82,8 @@ final class SpaceReclaimer {
     }
 
     private boolean snapshotHelpsAndFits(Reading space, long snapshotBytes) throws IOException {
-        long worthwhileBytes = Math.max(snapshotBytes / 2, space.log().levels().purgeBytes() / 16);
-        return space.log().isBelow(SpaceLevels::urgentBytes)
+        long worthwhileBytes = Math.max(snapshotBytes / 2, space.log().purgeBytes() / 16);
+        return space.log().isBelow(Volume::urgentBytes)
                 && space.data().freeBytes() > snapshotBytes + Math.max(snapshotBytes / 4, MIN_HEADROOM_BYTES)
                 && maintenance.logBytes() > worthwhileBytes;
     }
@@ -94,7 +94,7 @@ final class SpaceReclaimer {
             LOG.warn(
                     "The disk is nearly full ({} KiB free): deleted {} KiB of {}. Give this server more space;"
                             + " purgeWhenDiskIsLow=false forbids such deletions",
-                    (before.log().isBelow(SpaceLevels::purgeBytes) ? before.log() : before.data()).freeBytes() >> 10,
+                    (before.log().isBelow(Volume::purgeBytes) ? before.log() : before.data()).freeBytes() >> 10,
                     Math.ceilDiv(bytes, 1024),
                     what);
         }

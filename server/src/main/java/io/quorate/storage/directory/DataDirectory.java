@@ -226,6 +226,11 @@ public final class DataDirectory implements Closeable {
         return known == null ? null : known.problem();
     }
 
+    /// Whether the files are neither damaged nor about to be completed by a leader. Any thread may ask.
+    public boolean isWhole() {
+        return damage == null && rejoinMarker() == RejoinMarker.NONE;
+    }
+
     private void checkNotDamaged() {
         Invariant.check(damage == null, "the damaged files in %s have not been set aside", snapshotDirectory);
     }

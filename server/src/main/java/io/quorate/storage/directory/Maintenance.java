@@ -176,22 +176,12 @@ public final class Maintenance {
     /// @return the size of the deleted files
     public long deleteSetAside() throws IOException {
         int rewrites = data.historyRewrites();
-        boolean isWhole = data.damage() == null && data.rejoinMarker() == RejoinMarker.NONE;
-        return isWhole ? deleteUnlessRewritten(rewrites, SetAside.allFiles(data)) : 0;
+        return data.isWhole() ? deleteUnlessRewritten(rewrites, SetAside.allFiles(data)) : 0;
     }
 
     private long deleteUnlessRewritten(int rewrites, List<Path> files) throws IOException {
         long bytes = sizeOf(files);
-        boolean deleted = data.unlessRewritten(rewrites, () -> {
-            for (Path file : files) {
-                try {
-                    disk.delete(file);
-                } catch (NoSuchFileException ignored) {
-                    // An external purge was faster.
-                }
-            }
-        });
-        return deleted ? bytes : 0;
+        return data.unlessRewritten(rewrites, () -> Purge.deleteAll(disk, files)) ? bytes : 0;
     }
 
     /// The size of all log files, without the preallocated space of the open one. Any thread.

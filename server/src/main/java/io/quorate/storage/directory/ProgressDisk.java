@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 
 /// A view of a disk that reports each completed read or change, so that slow work is not taken for a hang.
+/// It is not for appending to the log.
 final class ProgressDisk extends ForwardingDisk {
     private final Runnable onProgress;
 
@@ -32,11 +33,6 @@ final class ProgressDisk extends ForwardingDisk {
     @Override
     public Output create(Path file) throws IOException {
         return reporting(super.create(file));
-    }
-
-    @Override
-    public Output createLog(Path file) throws IOException {
-        return reporting(super.createLog(file));
     }
 
     @Override
@@ -90,11 +86,6 @@ final class ProgressDisk extends ForwardingDisk {
         public void sync() throws IOException {
             output.sync();
             onProgress.run();
-        }
-
-        @Override
-        public boolean isBuffered() {
-            return output.isBuffered();
         }
 
         @Override

@@ -85,14 +85,18 @@ public final class Purge {
     /// Deletes the files that the retained snapshots make obsolete, and returns their paths.
     public List<Path> execute() throws IOException {
         List<Path> obsoleteFiles = obsoleteFiles();
-        for (Path file : obsoleteFiles) {
+        deleteAll(disk, obsoleteFiles);
+        return obsoleteFiles;
+    }
+
+    static void deleteAll(Disk disk, List<Path> files) throws IOException {
+        for (Path file : files) {
             try {
                 disk.delete(file);
             } catch (NoSuchFileException ignored) {
                 // Another purge, or the installation of a snapshot, has already deleted the file.
             }
         }
-        return obsoleteFiles;
     }
 
     List<Path> obsoleteFiles() throws IOException {

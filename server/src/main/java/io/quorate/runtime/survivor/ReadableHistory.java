@@ -9,6 +9,7 @@ import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RecentEntries;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.inspection.OverlayDisk;
@@ -24,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,18 +48,21 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
     /// @throws StorageFailure if no state can be read, or for another reason than damage
     static ReadableHistory read(Disk real, Path dataDir, Path logDir, StorageSettings settings, TtlForms forms)
             throws IOException {
-        String problem;
         try (DataDirectory trial = DataDirectory.open(new OverlayDisk(real), dataDir, logDir, settings)) {
             RecoveredState<Tree> loaded = trial.loadToleratingDamage(new TreeRecovery(forms));
-            problem = trial.damage();
-            if (problem == null) {
-                List<LoggedTxn> recent = loaded.recent();
-                return new ReadableHistory(
-                        loaded.state(), timeOf(recent.isEmpty() ? null : recent.getLast()), List.of());
+            String problem = trial.damage();
+            if (problem != null) {
+                return readDamaged(
+                        new OverlayDisk(real),
+                        trial.snapshotDirectory(),
+                        trial.logDirectory(),
+                        settings,
+                        forms,
+                        problem);
             }
+            List<LoggedTxn> recent = loaded.recent();
+            return new ReadableHistory(loaded.state(), timeOf(recent.isEmpty() ? null : recent.getLast()), List.of());
         }
-        return readDamaged(
-                new OverlayDisk(real), Survivor.filesIn(dataDir), Survivor.filesIn(logDir), settings, forms, problem);
     }
 
     private static @Nullable Instant timeOf(@Nullable LoggedTxn txn) {
@@ -130,16 +133,15 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
     }
 
     private static final class Replay implements LogReplayer.Visitor {
-        /// The hashes of the last txns, to recognize those that ZooKeeper has logged twice.
-        private final LinkedHashMap<Zxid, Integer> recent = new LinkedHashMap<>();
+        /// Recognizes the txns that ZooKeeper has logged twice.
+        private final RecentEntries recent;
 
-        private final int maxRecent;
         private Tree tree;
         private @Nullable LoggedTxn last;
 
         Replay(Tree base, int maxRecent) {
             tree = base;
-            this.maxRecent = maxRecent;
+            recent = new RecentEntries(maxRecent);
         }
 
         @Override
@@ -158,15 +160,12 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
             LoggedTxn txn = TxnCodec.decode(entry.bytes());
             tree = tree.apply(txn.header(), txn.txn()).tree();
             last = txn;
-            recent.put(entry.zxid(), Arrays.hashCode(entry.bytes()));
-            if (recent.size() > maxRecent) {
-                recent.pollFirstEntry();
-            }
+            recent.add(entry);
         }
 
         @Override
         public boolean isDuplicate(Entry entry) {
-            return Integer.valueOf(Arrays.hashCode(entry.bytes())).equals(recent.get(entry.zxid()));
+            return recent.contains(entry);
         }
 
         /// Without a snapshot, only the leader's digest shows that the log began with an empty tree.

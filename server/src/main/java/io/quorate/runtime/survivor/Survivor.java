@@ -16,6 +16,7 @@ import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinMarker;
+import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.log.LogFile;
@@ -34,7 +35,6 @@ import java.util.TreeSet;
 /// {@link #open} locks the directories and reads them; only {@link #recover} changes them. After a crash in
 /// `recover`, the files are unchanged, or have a {@link RecoveryMarker} until both calls are repeated.
 public final class Survivor implements AutoCloseable {
-    private static final String VERSION_DIRECTORY = "version-2";
 
     private final Disk disk;
     private final Path snapshots;
@@ -48,16 +48,14 @@ public final class Survivor implements AutoCloseable {
     private final boolean isRejoining;
     private final boolean isInterrupted;
 
-    private Survivor(
-            Disk disk, Path dataDir, Path logDir, DataDirectory directory, StorageSettings settings, TtlForms forms)
-            throws IOException {
-        this.disk = disk;
-        snapshots = filesIn(dataDir);
+    private Survivor(DataDirectory directory, ReadableHistory history) throws IOException {
+        disk = directory.disk();
+        snapshots = directory.snapshotDirectory();
+        this.history = history;
         this.directory = directory;
         marker = new RecoveryMarker(disk, snapshots);
         interruptedEpoch = marker.epoch();
-        history = ReadableHistory.read(disk, dataDir, logDir, settings, forms);
-        Inspection inspection = new Inspection(disk, settings.maxRecordBytes());
+        Inspection inspection = new Inspection(disk, directory.settings().maxRecordBytes());
         long lastEpoch = history.tree().zxid().epoch();
         // A damaged history may lack the txns with which its current epoch began.
         currentEpoch = history.damage().isEmpty()
@@ -69,7 +67,7 @@ public final class Survivor implements AutoCloseable {
         isInterrupted = marker.exists();
         long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), recoveredEpoch);
         highest = Math.max(highest, inspection.acceptedEpoch(snapshots).number().orElse(0));
-        for (LogFile log : LogFile.in(disk, filesIn(logDir))) {
+        for (LogFile log : LogFile.in(disk, directory.logDirectory())) {
             highest = Math.max(highest, log.first().epoch());
         }
         for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshots)) {
@@ -83,19 +81,15 @@ public final class Survivor implements AutoCloseable {
         DataDirectory directory = DataDirectory.open(disk, dataDir, logDir, settings);
         Survivor survivor = null;
         try {
-            survivor = new Survivor(disk, dataDir, logDir, directory, settings, forms);
+            survivor = new Survivor(directory, ReadableHistory.read(disk, dataDir, logDir, settings, forms));
             return survivor;
         } catch (IOException failure) {
-            throw new StorageFailure(Kind.DIRECTORY, "cannot read " + filesIn(dataDir), failure);
+            throw new StorageFailure(Kind.DIRECTORY, "cannot read " + directory.snapshotDirectory(), failure);
         } finally {
             if (survivor == null) {
                 directory.close();
             }
         }
-    }
-
-    static Path filesIn(Path directory) {
-        return directory.toAbsolutePath().normalize().resolve(VERSION_DIRECTORY);
     }
 
     /// Includes the txns that were logged, but perhaps never committed.
@@ -139,7 +133,7 @@ public final class Survivor implements AutoCloseable {
 
     /// The beginning of the names under which a recovery at `epoch` keeps the old files.
     public static String keptPrefix(long epoch) {
-        return "replaced-" + Long.toHexString(Zxid.startOf(epoch).value()) + "-";
+        return SnapshotInstallation.keptPrefix(Zxid.startOf(epoch));
     }
 
     /// Makes the readable history the state at the start of `epoch`, durably. Call it once.
@@ -174,7 +168,7 @@ public final class Survivor implements AutoCloseable {
     /// Opening the directory has completed any installation that can be read.
     private void keepDamagedInstallation(long epoch) throws IOException {
         for (String name : disk.list(snapshots)) {
-            if (Inspection.isInstallation(name)) {
+            if (SnapshotInstallation.isInProgress(name)) {
                 disk.rename(snapshots.resolve(name), snapshots.resolve(keptPrefix(epoch) + name));
             }
         }

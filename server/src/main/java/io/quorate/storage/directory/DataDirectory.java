@@ -487,7 +487,7 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
@@ -495,11 +495,11 @@ public final class DataDirectory implements Closeable {
         return rewriteDisk;
     }
 
-    Path snapshotDirectory() {
+    public Path snapshotDirectory() {
         return snapshotDirectory;
     }
 
-    Path logDirectory() {
+    public Path logDirectory() {
         return logDirectory;
     }
 

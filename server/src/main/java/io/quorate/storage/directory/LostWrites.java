@@ -29,7 +29,7 @@ public final class LostWrites {
 
     /// Writes the note durably, and makes the installation of the snapshot at `snapshot` keep the old files.
     public synchronized void keep(Zxid committed, Zxid snapshot) {
-        String prefix = "replaced-" + Long.toHexString(snapshot.value()) + "-";
+        String prefix = SnapshotInstallation.keptPrefix(snapshot);
         new ChecksummedFile(disk, directory, prefix + NOTE).write("committed " + committed + "\n");
         keptBy = snapshot;
         keptFiles = directory.resolve(prefix) + "*";

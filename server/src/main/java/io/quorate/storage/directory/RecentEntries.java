@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 
 /// The most recent consecutive records of a log that is being read. Limited in count and in bytes, but the last
 /// record is always kept.
-final class RecentEntries {
+public final class RecentEntries {
     /// A learner that has missed more is served from the log files, or gets a snapshot.
     private static final long MAX_BYTES =
             Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 24);
@@ -28,12 +28,12 @@ final class RecentEntries {
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
     private long bytes;
 
-    RecentEntries(int maxCount) {
+    public RecentEntries(int maxCount) {
         this.maxCount = maxCount;
     }
 
     /// Drops all earlier entries if `entry` does not follow the last one.
-    void add(Entry entry) {
+    public void add(Entry entry) {
         if (!entries.isEmpty() && !entry.zxid().follows(entries.getLast().zxid())) {
             clear();
         }
@@ -60,7 +60,7 @@ final class RecentEntries {
     }
 
     /// Whether one of the last `maxCount` records has the same zxid and content.
-    boolean contains(Entry entry) {
+    public boolean contains(Entry entry) {
         for (Entry known : entries) {
             if (known.zxid().equals(entry.zxid())) {
                 return Arrays.equals(known.bytes(), entry.bytes());

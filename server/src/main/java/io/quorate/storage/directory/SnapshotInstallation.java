@@ -188,7 +188,7 @@ public final class SnapshotInstallation {
         disk.delete(marker);
         disk.syncDirectory(directory);
         if (oldFiles == OldFiles.KEPT) {
-            LOG.info("The previous files are kept; their names begin with {}", keptPrefix());
+            LOG.info("The previous files are kept; their names begin with {}", keptPrefix(snapshot.zxid()));
         }
         LOG.info("Installed the snapshot at {}, replacing all older state", snapshot.zxid());
     }
@@ -197,15 +197,16 @@ public final class SnapshotInstallation {
         try {
             switch (oldFiles) {
                 case DELETED -> disk.delete(old);
-                case KEPT -> disk.rename(old, old.resolveSibling(keptPrefix() + old.getFileName()));
+                case KEPT -> disk.rename(old, old.resolveSibling(keptPrefix(snapshot.zxid()) + old.getFileName()));
             }
         } catch (NoSuchFileException ignored) {
             // An external purge has already deleted the file.
         }
     }
 
-    private String keptPrefix() {
-        return REPLACED + Long.toHexString(snapshot.zxid().value()) + "-";
+    /// The beginning of the names under which the snapshot at `zxid` keeps the old files.
+    public static String keptPrefix(Zxid zxid) {
+        return REPLACED + Long.toHexString(zxid.value()) + "-";
     }
 
     private static void checkReadable(DataDirectory data, SnapshotFile installing) {

@@ -177,12 +177,7 @@ public final class RealDisk implements Disk {
         }
     }
 
-    private static final class RealOutput implements Output {
-        private final FileChannel channel;
-
-        RealOutput(FileChannel channel) {
-            this.channel = channel;
-        }
+    private record RealOutput(FileChannel channel) implements Output {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {

@@ -28,41 +28,26 @@ import org.slf4j.LoggerFactory;
 ///
 /// Group commit: consecutive txns of a batch are appended and then flushed once. Any other command first
 /// flushes the txns before it.
-public final class StorageWork {
+///
+/// @param membership null if reconfiguration is disabled
+/// @param flushLog flushes the directory's log; may also measure the time
+/// @param snapshots receives the trees to write with {@link DataDirectory#writeSnapshot}; may write them later
+/// @param done receives the completion events, in order
+public record StorageWork(
+        DataDirectory directory,
+        @Nullable MembershipFiles membership,
+        TtlForms forms,
+        Supplier<Zxid> flushLog,
+        Consumer<Tree> snapshots,
+        Consumer<Event> done) {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
-    private final DataDirectory directory;
-    private final @Nullable MembershipFiles membership;
-    private final TtlForms forms;
-    private final Supplier<Zxid> flush;
-    private final Consumer<Tree> snapshots;
-    private final Consumer<Event> done;
-
-    /// @param membership null if reconfiguration is disabled
-    /// @param snapshots receives the trees to write with {@link DataDirectory#writeSnapshot}; may write them later
-    /// @param done receives the completion events, in order
     public StorageWork(
             DataDirectory directory,
             @Nullable MembershipFiles membership,
             Consumer<Tree> snapshots,
             Consumer<Event> done) {
         this(directory, membership, TtlForms.MARKED, directory.log()::flush, snapshots, done);
-    }
-
-    /// @param flush flushes the directory's log; may also measure the time
-    StorageWork(
-            DataDirectory directory,
-            @Nullable MembershipFiles membership,
-            TtlForms forms,
-            Supplier<Zxid> flush,
-            Consumer<Tree> snapshots,
-            Consumer<Event> done) {
-        this.directory = directory;
-        this.membership = membership;
-        this.forms = forms;
-        this.flush = flush;
-        this.snapshots = snapshots;
-        this.done = done;
     }
 
     /// Recovers the state from disk. Must be called before any command is executed.
@@ -138,7 +123,7 @@ public final class StorageWork {
     }
 
     private void flush() {
-        done.accept(new Event.LogFlushed(flush.get()));
+        done.accept(new Event.LogFlushed(flushLog.get()));
     }
 
     private void execute(Effect.StorageCommand command) {

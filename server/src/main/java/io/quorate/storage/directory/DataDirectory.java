@@ -86,7 +86,7 @@ public final class DataDirectory implements Closeable {
         this.startTimes = new StartTimes(disk, snapshotDirectory);
         this.peerTxnLimits = new PeerTxnLimitsFile(disk, snapshotDirectory);
         this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
-        this.progress = new ProgressFile(disk, snapshotDirectory);
+        this.progress = new ProgressFile(disk, snapshotDirectory.resolve(ProgressFile.NAME));
         this.lostWrites = new LostWrites(disk, snapshotDirectory);
         this.historyEnd = new HistoryEnd(disk, snapshotDirectory, log::durable);
         this.locks = new DirectoryLocks(disk, settings.autocreateDirectories());

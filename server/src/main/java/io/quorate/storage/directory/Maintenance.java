@@ -4,7 +4,6 @@ import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSource;
-import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -20,21 +19,13 @@ import org.slf4j.LoggerFactory;
 
 /// What a running server does to its own files, with the state that it has in memory: it heals damage and frees
 /// space. Each method names its thread. A crash at any step leaves a history that is no worse than before.
-public final class Maintenance {
+public record Maintenance(DataDirectory data) {
     private static final Logger LOG = LoggerFactory.getLogger(Maintenance.class);
-
-    private final DataDirectory data;
-    private final Disk disk;
 
     /// The moment at which the log was rolled. A snapshot at `end` or later replaces all log files up to then.
     ///
     /// @param rewrites see {@link HistoryListing#rewrites}
     public record Roll(Zxid end, int rewrites) {}
-
-    public Maintenance(DataDirectory data) {
-        this.data = data;
-        disk = data.disk();
-    }
 
     /// Updates {@link HistoryEnd} without waiting for the disk. Any thread.
     public void recordHistoryEnd() {
@@ -104,7 +95,7 @@ public final class Maintenance {
             aside.add(file);
         }
         for (Path directory : data.directories()) {
-            disk.syncDirectory(directory);
+            data.disk().syncDirectory(directory);
         }
         LOG.warn(
                 "Healed the damage with the new snapshot {}{}",
@@ -115,14 +106,14 @@ public final class Maintenance {
 
     /// The log files that begin at or before `zxid`, oldest first, after the snapshots that need them.
     private List<Path> filesUpTo(Zxid zxid, Roll roll) throws IOException {
-        List<LogFile> logs = LogFile.in(disk, data.logDirectory());
+        List<LogFile> logs = LogFile.in(data.disk(), data.logDirectory());
         Zxid firstRemaining = logs.stream()
                 .map(LogFile::first)
                 .filter(first -> first.isAfter(zxid) && first.isAtMost(roll.end()))
                 .findFirst()
                 .orElse(roll.end().next());
         List<Path> files = new ArrayList<>();
-        for (SnapshotFile snapshot : SnapshotFile.in(disk, data.snapshotDirectory())) {
+        for (SnapshotFile snapshot : SnapshotFile.in(data.disk(), data.snapshotDirectory())) {
             if (firstRemaining.isAfter(snapshot.zxid().next())) {
                 files.add(snapshot.path());
             }
@@ -150,7 +141,7 @@ public final class Maintenance {
             return null;
         }
         try {
-            fresh.verify(disk, data.settings().maxRecordBytes());
+            fresh.verify(data.disk(), data.settings().maxRecordBytes());
         } catch (MalformedException malformed) {
             throw new IOException(
                     "the new snapshot " + fresh + " cannot be read: " + malformed.getMessage(), malformed);
@@ -181,12 +172,12 @@ public final class Maintenance {
 
     private long deleteUnlessRewritten(int rewrites, List<Path> files) throws IOException {
         long bytes = sizeOf(files);
-        return data.unlessRewritten(rewrites, () -> Purge.deleteAll(disk, files)) ? bytes : 0;
+        return data.unlessRewritten(rewrites, () -> Purge.deleteAll(data.disk(), files)) ? bytes : 0;
     }
 
     /// The size of all log files, without the preallocated space of the open one. Any thread.
     public long logBytes() throws IOException {
-        List<Path> logs = LogFile.in(disk, data.logDirectory()).stream()
+        List<Path> logs = LogFile.in(data.disk(), data.logDirectory()).stream()
                 .map(LogFile::path)
                 .toList();
         return sizeOf(logs) - data.log().preallocatedBytes();
@@ -196,7 +187,7 @@ public final class Maintenance {
         long bytes = 0;
         for (Path file : files) {
             try {
-                bytes += disk.size(file);
+                bytes += data.disk().size(file);
             } catch (NoSuchFileException ignored) {
                 // It has been purged.
             }

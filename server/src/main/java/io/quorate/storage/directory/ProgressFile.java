@@ -13,20 +13,12 @@ import org.slf4j.LoggerFactory;
 
 /// The file `progress`: a {@link Progress} with its length, and then its checksum. Any earlier content is true as well,
 /// so the file is overwritten in place and never synced. Whatever cannot be read counts as no progress.
-public final class ProgressFile {
+public record ProgressFile(Disk disk, Path path) {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressFile.class);
 
     public static final String NAME = "progress";
 
     private static final int MAX_BYTES = 1 << 16;
-
-    private final Disk disk;
-    private final Path path;
-
-    ProgressFile(Disk disk, Path directory) {
-        this.disk = disk;
-        path = directory.resolve(NAME);
-    }
 
     public Progress read() {
         try {

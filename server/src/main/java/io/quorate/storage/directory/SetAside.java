@@ -17,21 +17,13 @@ import org.slf4j.LoggerFactory;
 
 /// The files that one healing has taken out of use. Each stays in its directory, with the prefix `damaged-N-`, where
 /// N counts the healings. ZooKeeper, recovery and purges ignore such names.
-public final class SetAside {
+public record SetAside(DataDirectory data, int number) {
     private static final Logger LOG = LoggerFactory.getLogger(SetAside.class);
 
     private static final Pattern NAME = Pattern.compile("damaged-(\\d{1,9})-.+");
 
     /// The files of so many healings are kept. Otherwise a failing disk would also fill up.
     static final int RETAINED = 3;
-
-    private final DataDirectory data;
-    private final int number;
-
-    SetAside(DataDirectory data, int number) {
-        this.data = data;
-        this.number = number;
-    }
 
     /// Has a higher number than all files that exist.
     static SetAside next(DataDirectory data) throws IOException {
@@ -41,10 +33,6 @@ public final class SetAside {
 
     public static boolean isSetAside(String name) {
         return NAME.matcher(name).matches();
-    }
-
-    int number() {
-        return number;
     }
 
     String prefix() {

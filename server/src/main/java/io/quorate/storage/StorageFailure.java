@@ -39,6 +39,11 @@ public final class StorageFailure extends RuntimeException {
         this.kind = kind;
     }
 
+    /// A failure of the kind {@link Kind#UNUSABLE_DATA}.
+    public static StorageFailure unusable(String message) {
+        return new StorageFailure(Kind.UNUSABLE_DATA, message);
+    }
+
     public Kind kind() {
         return kind;
     }

@@ -7,7 +7,6 @@ import io.quorate.replica.Recovered;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinFiles;
@@ -62,11 +61,9 @@ public record Startup(ServerConfig config) {
             return recovered;
         }
         if (directory.rejoinMarker() != RejoinMarker.NONE && config.membership().standalone()) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    config.directories().snapshots().resolve(RejoinFiles.MARKER)
-                            + " shows that this server had not finished rejoining its ensemble, so its history may be"
-                            + " incomplete; a standalone server cannot complete it");
+            throw StorageFailure.unusable(config.directories().snapshots().resolve(RejoinFiles.MARKER)
+                    + " shows that this server had not finished rejoining its ensemble, so its history may be"
+                    + " incomplete; a standalone server cannot complete it");
         }
         Tree tree = recovered.tree();
         LOG.info(
@@ -118,8 +115,7 @@ public record Startup(ServerConfig config) {
     ///
     /// @param withoutData the voters that have lost their data, this one included
     public StorageFailure cannotRejoin(DataDirectory directory, List<ServerId> withoutData) {
-        return new StorageFailure(
-                Kind.UNUSABLE_DATA,
+        return StorageFailure.unusable(
                 "This server cannot heal: the servers " + withoutData + " have damaged files or no data, and the others"
                         + " are no quorum. Its files may hold the only copy of acknowledged writes, and stay in place: "
                         + directory.damage() + ". To go on, " + recoverAdvice());

@@ -7,7 +7,6 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecentEntries;
 import io.quorate.storage.directory.RecoveredState;
@@ -95,8 +94,7 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
             }
         });
         if (base == null && !replay.matchesLastDigest() && !(settings.trustEmptySnapshot() && unreadable.isEmpty())) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
+            throw StorageFailure.unusable(
                     "there is no readable snapshot in " + snapshots + ", and no log from the first txn on in " + logs);
         }
         return new ReadableHistory(replay.tree, timeOf(replay.last), List.copyOf(cutOff));

@@ -44,7 +44,7 @@ public final class ChecksummedFile extends SmallFile {
         }
         String lines = text.substring(0, Math.max(0, text.length() - CHECKSUM_LINE_CHARS));
         if (!text.equals(withChecksum(lines))) {
-            throw new StorageFailure(Kind.UNUSABLE_DATA, "the checksum in " + path + " is wrong");
+            throw StorageFailure.unusable("the checksum in " + path + " is wrong");
         }
         return lines;
     }

@@ -120,24 +120,18 @@ public final class EpochFiles {
         OptionalLong storedCurrent = currentFile.read();
         if (storedAccepted.isEmpty() && storedCurrent.isPresent()) {
             // `acceptedEpoch` is always created first, so it has been lost.
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " is missing although " + currentFile + " contains " + storedCurrent.getAsLong()
-                            + ": the epoch that this server has accepted is unknown");
+            throw StorageFailure.unusable(acceptedFile + " is missing although " + currentFile + " contains "
+                    + storedCurrent.getAsLong() + ": the epoch that this server has accepted is unknown");
         }
         long foundAccepted = storedAccepted.orElse(lastLoggedEpoch);
         long foundCurrent = storedCurrent.orElse(lastLoggedEpoch);
         if (foundCurrent > foundAccepted) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " contains " + foundAccepted + ", expected at least " + foundCurrent + ", as in "
-                            + currentFile);
+            throw StorageFailure.unusable(acceptedFile + " contains " + foundAccepted + ", expected at least "
+                    + foundCurrent + ", as in " + currentFile);
         }
         if (lastLoggedEpoch > foundAccepted) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " contains " + foundAccepted + ", expected at least " + lastLoggedEpoch
-                            + ", the epoch of the last txn " + lastLogged);
+            throw StorageFailure.unusable(acceptedFile + " contains " + foundAccepted + ", expected at least "
+                    + lastLoggedEpoch + ", the epoch of the last txn " + lastLogged);
         }
         if (lastLoggedEpoch > foundCurrent) {
             LOG.info(
@@ -166,7 +160,7 @@ public final class EpochFiles {
     /// @throws StorageFailure in that case
     void checkCurrentIsKnown(Zxid lastLogged) throws IOException {
         if (currentFile.read().isEmpty() && acceptedFile.read().orElse(0) > Math.max(0, lastLogged.epoch())) {
-            throw new StorageFailure(Kind.UNUSABLE_DATA, currentFile + " is missing");
+            throw StorageFailure.unusable(currentFile + " is missing");
         }
     }
 
@@ -184,10 +178,8 @@ public final class EpochFiles {
         if (!currentFile.hasChecksum()
                 && acceptedFile.hasChecksum()
                 && beginsEpochIn(stored, lastLogged.epoch() + 1, promised)) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    currentFile + " is cut short: it contains " + stored + " and no checksum, and " + acceptedFile
-                            + " contains " + promised);
+            throw StorageFailure.unusable(currentFile + " is cut short: it contains " + stored
+                    + " and no checksum, and " + acceptedFile + " contains " + promised);
         }
     }
 
@@ -195,10 +187,8 @@ public final class EpochFiles {
     void checkAcceptedHasAllDigits() throws IOException {
         long stored = acceptedFile.read().orElse(0);
         if (isAcceptedCut(stored)) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " is cut short: it contains " + stored + " and no checksum, but this server has"
-                            + " accepted a higher epoch");
+            throw StorageFailure.unusable(acceptedFile + " is cut short: it contains " + stored
+                    + " and no checksum, but this server has" + " accepted a higher epoch");
         }
     }
 

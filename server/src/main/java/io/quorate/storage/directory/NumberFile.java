@@ -2,7 +2,6 @@ package io.quorate.storage.directory;
 
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -62,10 +61,8 @@ public final class NumberFile extends SmallFile {
         } catch (NumberFormatException ignored) {
             // Reported below.
         }
-        throw new StorageFailure(
-                Kind.UNUSABLE_DATA,
-                path + " contains '" + text.strip().replace("\n", "', '")
-                        + "', expected a number, 0 or more, and its checksum if there is a second line");
+        throw StorageFailure.unusable(path + " contains '" + text.strip().replace("\n", "', '")
+                + "', expected a number, 0 or more, and its checksum if there is a second line");
     }
 
     /// Replaces the number atomically and durably.

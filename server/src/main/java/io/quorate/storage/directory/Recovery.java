@@ -8,7 +8,6 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.log.LogRepair;
@@ -60,8 +59,7 @@ final class Recovery<T extends SnapshotSource> {
 
     private void checkReaches(Zxid last, Zxid knownEnd) {
         if (knownEnd.isAfter(Zxid.max(last, Zxid.ZERO))) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
+            throw StorageFailure.unusable(
                     "the log in " + logDirectory + " ends at " + last + ", but had reached " + knownEnd
                             + ": its newest txns are missing (if you have removed them on purpose, create the file "
                             + snapshotDirectory.resolveSibling("initialize") + ")");
@@ -91,10 +89,8 @@ final class Recovery<T extends SnapshotSource> {
             return replay(state, snapshot.zxid(), logs, damaged);
         }
         if (!candidates.isEmpty()) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    "none of the snapshots in " + snapshotDirectory + " can be read; the newest is "
-                            + problems.getFirst());
+            throw StorageFailure.unusable("none of the snapshots in " + snapshotDirectory
+                    + " can be read; the newest is " + problems.getFirst());
         }
         return logs.isEmpty() ? startEmpty(declaredNew, knownEnd) : replayWithoutSnapshot(logs);
     }
@@ -128,10 +124,8 @@ final class Recovery<T extends SnapshotSource> {
         if (finished.isEmpty()
                 && newestUnfinished != null
                 && !newestUnfinished.zxid().equals(Zxid.ZERO)) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    "none of the snapshots in " + snapshotDirectory + " is complete; the newest is "
-                            + newestUnfinished);
+            throw StorageFailure.unusable("none of the snapshots in " + snapshotDirectory
+                    + " is complete; the newest is " + newestUnfinished);
         }
         return finished;
     }
@@ -159,8 +153,7 @@ final class Recovery<T extends SnapshotSource> {
     private void checkNoDataLoss() throws IOException {
         long promised = EpochFiles.highest(disk, snapshotDirectory);
         if (promised > 0) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
+            throw StorageFailure.unusable(
                     "there is neither a snapshot in " + snapshotDirectory + " nor a log in " + logDirectory
                             + ", although this server has accepted epoch " + promised + ": its data is lost; to start"
                             + " it empty, delete " + EpochFiles.ACCEPTED + " and " + EpochFiles.CURRENT + " as well");
@@ -169,8 +162,7 @@ final class Recovery<T extends SnapshotSource> {
 
     private RecoveredState<T> replayWithoutSnapshot(List<LogFile> logs) throws IOException {
         if (!settings.trustEmptySnapshot()) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
+            throw StorageFailure.unusable(
                     "there is no snapshot in " + snapshotDirectory + " although " + logs.getFirst()
                             + " exists; if the data is from ZooKeeper before 3.5.3, start once with"
                             + " zookeeper.snapshot.trust.empty=true");
@@ -197,12 +189,9 @@ final class Recovery<T extends SnapshotSource> {
         Replay replay = new Replay(state, base, damaged);
         Zxid last = new LogReplayer(disk, logs, settings.maxRecordBytes(), base, replay).replay();
         if (!replay.damagedNotReached.isEmpty()) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    "snapshot."
-                            + Long.toHexString(
-                                    replay.damagedNotReached.getFirst().value()) + " in " + snapshotDirectory
-                            + " is damaged, and the log after the older snapshot at " + base + " does not reach it");
+            throw StorageFailure.unusable("snapshot."
+                    + Long.toHexString(replay.damagedNotReached.getFirst().value()) + " in " + snapshotDirectory
+                    + " is damaged, and the log after the older snapshot at " + base + " does not reach it");
         }
         List<LoggedTxn> recent = replay.recent(last);
         compareDigests(replay.state, recent);

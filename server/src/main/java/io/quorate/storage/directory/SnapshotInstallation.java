@@ -5,7 +5,6 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -213,8 +212,7 @@ public final class SnapshotInstallation {
         try {
             installing.verify(data.rewriteDisk(), data.settings().maxRecordBytes());
         } catch (MalformedException malformed) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA, "the snapshot " + installing + " is damaged: " + malformed.getMessage());
+            throw StorageFailure.unusable("the snapshot " + installing + " is damaged: " + malformed.getMessage());
         } catch (IOException failure) {
             // The decompressors report damage in this way, too.
             throw Diagnosis.ofRead(installing.path(), failure);

@@ -4,7 +4,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.log.LogReader.Entry;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -127,8 +126,7 @@ public final class LogReplayer {
         }
         if (partialRecord != null) {
             if (!zxid.equals(last.next())) {
-                throw new StorageFailure(
-                        Kind.UNUSABLE_DATA,
+                throw StorageFailure.unusable(
                         partialRecord + "; the log continues with " + zxid + ", so a txn may be missing");
             }
             LOG.warn("{}; it was written again", partialRecord);
@@ -151,7 +149,7 @@ public final class LogReplayer {
                 // Quorate truncates such a tail at startup. ZooKeeper leaves it and starts a new file.
                 partialRecord = reader.file() + " has a record that was cut off at byte " + reader.validBytes();
                 if (newest) {
-                    throw new StorageFailure(Kind.UNUSABLE_DATA, partialRecord);
+                    throw StorageFailure.unusable(partialRecord);
                 }
             }
             case SCATTERED, DAMAGED -> throw damaged(reader);
@@ -164,6 +162,6 @@ public final class LogReplayer {
     }
 
     private static StorageFailure unusable(LogFile file, long offset, String problem) {
-        return new StorageFailure(Kind.UNUSABLE_DATA, "the log file " + file + " " + problem + ", at byte " + offset);
+        return StorageFailure.unusable("the log file " + file + " " + problem + ", at byte " + offset);
     }
 }

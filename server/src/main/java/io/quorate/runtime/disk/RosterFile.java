@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /// The replica's {@link Roster} in the file `roster`. For the storage thread only.
 public record RosterFile(ChecksummedFile file) {
+    /// The same logger as for the other messages about rejoining.
     private static final Logger LOG = LoggerFactory.getLogger(RejoinFiles.class);
 
     /// A damaged roster is replaced by an empty one. The other servers report its content again.

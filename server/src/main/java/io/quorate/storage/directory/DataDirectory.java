@@ -83,8 +83,9 @@ public final class DataDirectory implements Closeable {
         this.settings = settings;
         this.log = new TxnLog(disk, logDirectory, settings, () -> historyEnd().advance(true));
         this.epochs = new EpochFiles(disk, snapshotDirectory);
-        this.startTimes = new StartTimes(disk, snapshotDirectory);
-        this.peerTxnLimits = new PeerTxnLimitsFile(disk, snapshotDirectory);
+        this.startTimes = new StartTimes(new NumberFile(disk, snapshotDirectory, StartTimes.NAME));
+        this.peerTxnLimits =
+                new PeerTxnLimitsFile(new ChecksummedFile(disk, snapshotDirectory, PeerTxnLimitsFile.NAME));
         this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
         this.progress = new ProgressFile(disk, snapshotDirectory.resolve(ProgressFile.NAME));
         this.lostWrites = new LostWrites(disk, snapshotDirectory);

@@ -1,9 +1,7 @@
 package io.quorate.storage.directory;
 
 import io.quorate.model.ServerId;
-import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -13,16 +11,10 @@ import org.slf4j.LoggerFactory;
 /// The largest txn that each server of the ensemble has announced it can read. The file has one line
 /// `server=bytes` per server, and a line with their checksum. ZooKeeper ignores it. For the storage thread
 /// only.
-public final class PeerTxnLimitsFile {
+public record PeerTxnLimitsFile(ChecksummedFile file) {
     private static final Logger LOG = LoggerFactory.getLogger(PeerTxnLimitsFile.class);
 
     public static final String NAME = "readers";
-
-    private final ChecksummedFile file;
-
-    PeerTxnLimitsFile(Disk disk, Path directory) {
-        file = new ChecksummedFile(disk, directory, NAME);
-    }
 
     /// Returns an empty map if the file is missing or damaged. That is safe: an unknown peer is assumed to have
     /// the default limit until it announces its own.
@@ -49,9 +41,5 @@ public final class PeerTxnLimitsFile {
                 .forEach((server, bytes) ->
                         text.append(server.value()).append('=').append(bytes).append('\n'));
         file.write(text.toString());
-    }
-
-    SmallFile file() {
-        return file;
     }
 }

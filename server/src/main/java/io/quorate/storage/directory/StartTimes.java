@@ -1,10 +1,8 @@
 package io.quorate.storage.directory;
 
-import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -15,19 +13,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// The history cannot guarantee this, because it no longer contains most closed sessions. So the time is stored
 /// in its own file, which ZooKeeper ignores.
-public final class StartTimes {
+public record StartTimes(NumberFile file) {
     private static final Logger LOG = LoggerFactory.getLogger(StartTimes.class);
 
     public static final String NAME = "startTime";
 
     /// The minimum interval between two start times. Each millisecond of it allows 65,536 session ids.
     private static final long MIN_INTERVAL_MILLIS = TimeUnit.SECONDS.toMillis(10);
-
-    private final NumberFile file;
-
-    StartTimes(Disk disk, Path directory) {
-        file = new NumberFile(disk, directory, NAME);
-    }
 
     /// Records this start on disk, durably, and returns its time.
     ///
@@ -59,9 +51,5 @@ public final class StartTimes {
             LOG.warn("Cannot read {}: {}; using the system clock instead", file, failure.getMessage());
         }
         return OptionalLong.empty();
-    }
-
-    SmallFile file() {
-        return file;
     }
 }

@@ -188,7 +188,7 @@ public final class EpochFiles {
         long stored = acceptedFile.read().orElse(0);
         if (isAcceptedCut(stored)) {
             throw StorageFailure.unusable(acceptedFile + " is cut short: it contains " + stored
-                    + " and no checksum, but this server has" + " accepted a higher epoch");
+                    + " and no checksum, but this server has accepted a higher epoch");
         }
     }
 

@@ -9,11 +9,10 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
 import io.quorate.storage.directory.DataDirectory;
-import io.quorate.storage.directory.EpochAdoption;
+import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.MissingZxidException;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.RejoinMarker;
-import io.quorate.storage.directory.StoredRoster;
 import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -29,41 +28,26 @@ import org.slf4j.LoggerFactory;
 ///
 /// Group commit: consecutive txns of a batch are appended and then flushed once. Any other command first
 /// flushes the txns before it.
-public final class StorageWork {
+///
+/// @param membership null if reconfiguration is disabled
+/// @param flushLog flushes the directory's log; may also measure the time
+/// @param snapshots receives the trees to write with {@link DataDirectory#writeSnapshot}; may write them later
+/// @param done receives the completion events, in order
+public record StorageWork(
+        DataDirectory directory,
+        @Nullable MembershipFiles membership,
+        TtlForms forms,
+        Supplier<Zxid> flushLog,
+        Consumer<Tree> snapshots,
+        Consumer<Event> done) {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
-    private final DataDirectory directory;
-    private final @Nullable MembershipFiles membership;
-    private final TtlForms forms;
-    private final Supplier<Zxid> flush;
-    private final Consumer<Tree> snapshots;
-    private final Consumer<Event> done;
-
-    /// @param membership null if reconfiguration is disabled
-    /// @param snapshots receives the trees to write with {@link DataDirectory#writeSnapshot}; may write them later
-    /// @param done receives the completion events, in order
     public StorageWork(
             DataDirectory directory,
             @Nullable MembershipFiles membership,
             Consumer<Tree> snapshots,
             Consumer<Event> done) {
         this(directory, membership, TtlForms.MARKED, directory.log()::flush, snapshots, done);
-    }
-
-    /// @param flush flushes the directory's log; may also measure the time
-    StorageWork(
-            DataDirectory directory,
-            @Nullable MembershipFiles membership,
-            TtlForms forms,
-            Supplier<Zxid> flush,
-            Consumer<Tree> snapshots,
-            Consumer<Event> done) {
-        this.directory = directory;
-        this.membership = membership;
-        this.forms = forms;
-        this.flush = flush;
-        this.snapshots = snapshots;
-        this.done = done;
     }
 
     /// Recovers the state from disk. Must be called before any command is executed.
@@ -81,7 +65,7 @@ public final class StorageWork {
 
     static Recovered recover(DataDirectory directory, TreeLoader<Tree> loader, boolean mayHeal) {
         RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
-        StoredRoster roster = directory.roster();
+        Roster roster = new RosterFile(directory.rosterFile()).read();
         return new Recovered(
                 loaded.state(),
                 loaded.recent(),
@@ -91,13 +75,7 @@ public final class StorageWork {
                 directory.wasDeclaredNew(),
                 new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
                 directory.peerTxnLimits().read(),
-                new Roster(
-                        roster.recoveredEpoch(),
-                        roster.formerMembers(),
-                        roster.memoryLimits(),
-                        roster.birthMillis(),
-                        roster.lastBackupMillis(),
-                        roster.joinedMillis()),
+                roster,
                 directory.progress().read(),
                 directory.settings().forceSync());
     }
@@ -123,8 +101,8 @@ public final class StorageWork {
             if (command instanceof Effect.Append(LoggedTxn txn)) {
                 unflushed = true;
                 boolean isFull = directory.log().add(txn);
-                if (EpochAdoption.isNeeded(directory, txn.zxid().epoch())) {
-                    EpochAdoption.around(directory, txn.zxid().epoch(), this::flush);
+                if (directory.epochs().needsAdoption(txn.zxid().epoch())) {
+                    directory.epochs().adoptAround(txn.zxid().epoch(), this::flush);
                     unflushed = false;
                 } else if (isFull) {
                     // Report each flush: the replica considers the disk stalled if it reports no progress.
@@ -145,17 +123,16 @@ public final class StorageWork {
     }
 
     private void flush() {
-        done.accept(new Event.LogFlushed(flush.get()));
+        done.accept(new Event.LogFlushed(flushLog.get()));
     }
 
     private void execute(Effect.StorageCommand command) {
         switch (command) {
             case Effect.Append(LoggedTxn txn) -> directory.log().append(txn);
             case Effect.SaveEpochs(long accepted, long current) -> {
-                // The replica does not know of an EpochAdoption.
-                directory
-                        .epochs()
-                        .save(accepted, Math.max(current, directory.epochs().current()));
+                // The replica does not know of an epoch that an append or an installation has adopted.
+                EpochFiles epochs = directory.epochs();
+                epochs.save(accepted, Math.max(current, epochs.current()));
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations(Configurations configurations) ->
@@ -163,14 +140,7 @@ public final class StorageWork {
                         .save(configurations);
             case Effect.SavePeerTxnLimits(var bytes) ->
                 directory.peerTxnLimits().write(bytes);
-            case Effect.SaveRoster(Roster roster) ->
-                directory.saveRoster(new StoredRoster(
-                        roster.recoveredEpoch(),
-                        roster.formerMembers(),
-                        roster.memoryLimits(),
-                        roster.birthMillis(),
-                        roster.lastBackupMillis(),
-                        roster.joinedMillis()));
+            case Effect.SaveRoster(Roster roster) -> new RosterFile(directory.rosterFile()).write(roster);
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
             case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) ->
                 directory.lostWrites().keep(committed, snapshot);

@@ -83,10 +83,11 @@ public final class DataDirectory implements Closeable {
         this.settings = settings;
         this.log = new TxnLog(disk, logDirectory, settings, () -> historyEnd().advance(true));
         this.epochs = new EpochFiles(disk, snapshotDirectory);
-        this.startTimes = new StartTimes(disk, snapshotDirectory);
-        this.peerTxnLimits = new PeerTxnLimitsFile(disk, snapshotDirectory);
+        this.startTimes = new StartTimes(new NumberFile(disk, snapshotDirectory, StartTimes.NAME));
+        this.peerTxnLimits =
+                new PeerTxnLimitsFile(new ChecksummedFile(disk, snapshotDirectory, PeerTxnLimitsFile.NAME));
         this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
-        this.progress = new ProgressFile(disk, snapshotDirectory);
+        this.progress = new ProgressFile(disk, snapshotDirectory.resolve(ProgressFile.NAME));
         this.lostWrites = new LostWrites(disk, snapshotDirectory);
         this.historyEnd = new HistoryEnd(disk, snapshotDirectory, log::durable);
         this.locks = new DirectoryLocks(disk, settings.autocreateDirectories());
@@ -163,7 +164,7 @@ public final class DataDirectory implements Closeable {
         if (checksCompleteness && !initialized && rejoinMarker() == RejoinMarker.NONE) {
             epochs.checkAcceptedHasAllDigits();
             epochs.checkCurrentIsKnown(loaded.lastLogged());
-            if (rejoinFiles.hasRoster()) {
+            if (rosterFile().exists()) {
                 epochs.checkCurrentHasAllDigits(loaded.lastLogged());
             }
         }
@@ -226,6 +227,11 @@ public final class DataDirectory implements Closeable {
         return known == null ? null : known.problem();
     }
 
+    /// Whether the files are neither damaged nor about to be completed by a leader. Any thread may ask.
+    public boolean isWhole() {
+        return damage == null && rejoinMarker() == RejoinMarker.NONE;
+    }
+
     private void checkNotDamaged() {
         Invariant.check(damage == null, "the damaged files in %s have not been set aside", snapshotDirectory);
     }
@@ -282,13 +288,9 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    public StoredRoster roster() {
-        return rejoinFiles.readRoster();
-    }
-
-    /// Returns once the roster is durable.
-    public void saveRoster(StoredRoster roster) {
-        rejoinFiles.saveRoster(roster);
+    /// Holds the replica's `Roster`, on which storage must not depend.
+    public ChecksummedFile rosterFile() {
+        return rejoinFiles.roster();
     }
 
     public ProgressFile progress() {
@@ -366,7 +368,7 @@ public final class DataDirectory implements Closeable {
     private void install(SnapshotSource source, OldFiles oldFiles) {
         checkNotDamaged();
         log.stop();
-        EpochAdoption.around(this, source.zxid().epoch(), () -> replaceFiles(source, oldFiles));
+        epochs.adoptAround(source.zxid().epoch(), () -> replaceFiles(source, oldFiles));
     }
 
     private void replaceFiles(SnapshotSource source, OldFiles oldFiles) {
@@ -486,7 +488,7 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
@@ -494,11 +496,11 @@ public final class DataDirectory implements Closeable {
         return rewriteDisk;
     }
 
-    Path snapshotDirectory() {
+    public Path snapshotDirectory() {
         return snapshotDirectory;
     }
 
-    Path logDirectory() {
+    public Path logDirectory() {
         return logDirectory;
     }
 

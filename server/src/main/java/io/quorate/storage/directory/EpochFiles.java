@@ -71,6 +71,35 @@ public final class EpochFiles {
         updateAcceptedCopy();
     }
 
+    /// Whether a txn or a snapshot of `epoch` needs {@link #adoptAround}.
+    public boolean needsAdoption(long epoch) {
+        return epoch > current && epoch <= accepted;
+    }
+
+    /// Lets the history enter an epoch above `currentEpoch`, as it does while a learner catches up.
+    ///
+    /// `currentEpoch` must not be raised first: the server would claim a history that it does not have yet.
+    /// But ZooKeeper does not start on a history that is ahead of `currentEpoch`, unless `currentEpoch.tmp`
+    /// exists. It then adopts the epoch in that file, and ignores the file otherwise. So that file covers the
+    /// time between the two changes.
+    ///
+    /// @param change makes a txn or a snapshot of `epoch` durable, and nothing of a later epoch
+    public void adoptAround(long epoch, Runnable change) {
+        if (!needsAdoption(epoch)) {
+            change.run();
+            return;
+        }
+        try {
+            currentFile.writeUnfinished(epoch);
+            change.run();
+            save(accepted, epoch);
+            currentFile.deleteUnfinished();
+        } catch (IOException failure) {
+            throw new StorageFailure(
+                    Kind.DIRECTORY, "cannot write the epoch " + epoch + " to " + currentFile.unfinished(), failure);
+        }
+    }
+
     /// After `acceptedEpoch`, so that the copy is never the higher one.
     private void updateAcceptedCopy() {
         if (accepted / 10 >= Math.max(1, current)) {
@@ -91,24 +120,18 @@ public final class EpochFiles {
         OptionalLong storedCurrent = currentFile.read();
         if (storedAccepted.isEmpty() && storedCurrent.isPresent()) {
             // `acceptedEpoch` is always created first, so it has been lost.
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " is missing although " + currentFile + " contains " + storedCurrent.getAsLong()
-                            + ": the epoch that this server has accepted is unknown");
+            throw StorageFailure.unusable(acceptedFile + " is missing although " + currentFile + " contains "
+                    + storedCurrent.getAsLong() + ": the epoch that this server has accepted is unknown");
         }
         long foundAccepted = storedAccepted.orElse(lastLoggedEpoch);
         long foundCurrent = storedCurrent.orElse(lastLoggedEpoch);
         if (foundCurrent > foundAccepted) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " contains " + foundAccepted + ", expected at least " + foundCurrent + ", as in "
-                            + currentFile);
+            throw StorageFailure.unusable(acceptedFile + " contains " + foundAccepted + ", expected at least "
+                    + foundCurrent + ", as in " + currentFile);
         }
         if (lastLoggedEpoch > foundAccepted) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " contains " + foundAccepted + ", expected at least " + lastLoggedEpoch
-                            + ", the epoch of the last txn " + lastLogged);
+            throw StorageFailure.unusable(acceptedFile + " contains " + foundAccepted + ", expected at least "
+                    + lastLoggedEpoch + ", the epoch of the last txn " + lastLogged);
         }
         if (lastLoggedEpoch > foundCurrent) {
             LOG.info(
@@ -137,7 +160,7 @@ public final class EpochFiles {
     /// @throws StorageFailure in that case
     void checkCurrentIsKnown(Zxid lastLogged) throws IOException {
         if (currentFile.read().isEmpty() && acceptedFile.read().orElse(0) > Math.max(0, lastLogged.epoch())) {
-            throw new StorageFailure(Kind.UNUSABLE_DATA, currentFile + " is missing");
+            throw StorageFailure.unusable(currentFile + " is missing");
         }
     }
 
@@ -155,10 +178,8 @@ public final class EpochFiles {
         if (!currentFile.hasChecksum()
                 && acceptedFile.hasChecksum()
                 && beginsEpochIn(stored, lastLogged.epoch() + 1, promised)) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    currentFile + " is cut short: it contains " + stored + " and no checksum, and " + acceptedFile
-                            + " contains " + promised);
+            throw StorageFailure.unusable(currentFile + " is cut short: it contains " + stored
+                    + " and no checksum, and " + acceptedFile + " contains " + promised);
         }
     }
 
@@ -166,10 +187,8 @@ public final class EpochFiles {
     void checkAcceptedHasAllDigits() throws IOException {
         long stored = acceptedFile.read().orElse(0);
         if (isAcceptedCut(stored)) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA,
-                    acceptedFile + " is cut short: it contains " + stored + " and no checksum, but this server has"
-                            + " accepted a higher epoch");
+            throw StorageFailure.unusable(acceptedFile + " is cut short: it contains " + stored
+                    + " and no checksum, but this server has accepted a higher epoch");
         }
     }
 

@@ -6,7 +6,6 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.storage.Disk;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 import org.slf4j.Logger;
@@ -14,32 +13,22 @@ import org.slf4j.LoggerFactory;
 
 /// The file `progress`: a {@link Progress} with its length, and then its checksum. Any earlier content is true as well,
 /// so the file is overwritten in place and never synced. Whatever cannot be read counts as no progress.
-public final class ProgressFile {
+public record ProgressFile(Disk disk, Path path) {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressFile.class);
 
     public static final String NAME = "progress";
 
     private static final int MAX_BYTES = 1 << 16;
 
-    private final Disk disk;
-    private final Path path;
-
-    ProgressFile(Disk disk, Path directory) {
-        this.disk = disk;
-        path = directory.resolve(NAME);
-    }
-
     public Progress read() {
         try {
             if (!disk.exists(path)) {
                 return Progress.NONE;
             }
-            try (InputStream file = disk.read(path, 0)) {
-                JuteReader in = new JuteReader(file.readNBytes(MAX_BYTES));
-                byte[] body = in.readBuffer();
-                if (body != null && in.readLong() == checksumOf(body)) {
-                    return Progress.read(new JuteReader(body));
-                }
+            JuteReader in = new JuteReader(disk.readBytes(path, 0, MAX_BYTES));
+            byte[] body = in.readBuffer();
+            if (body != null && in.readLong() == checksumOf(body)) {
+                return Progress.read(new JuteReader(body));
             }
         } catch (IOException | MalformedException unreadable) {
             LOG.debug("Cannot read {}", path, unreadable);

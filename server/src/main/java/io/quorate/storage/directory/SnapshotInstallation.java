@@ -5,7 +5,6 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -188,7 +187,7 @@ public final class SnapshotInstallation {
         disk.delete(marker);
         disk.syncDirectory(directory);
         if (oldFiles == OldFiles.KEPT) {
-            LOG.info("The previous files are kept; their names begin with {}", keptPrefix());
+            LOG.info("The previous files are kept; their names begin with {}", keptPrefix(snapshot.zxid()));
         }
         LOG.info("Installed the snapshot at {}, replacing all older state", snapshot.zxid());
     }
@@ -197,23 +196,23 @@ public final class SnapshotInstallation {
         try {
             switch (oldFiles) {
                 case DELETED -> disk.delete(old);
-                case KEPT -> disk.rename(old, old.resolveSibling(keptPrefix() + old.getFileName()));
+                case KEPT -> disk.rename(old, old.resolveSibling(keptPrefix(snapshot.zxid()) + old.getFileName()));
             }
         } catch (NoSuchFileException ignored) {
             // An external purge has already deleted the file.
         }
     }
 
-    private String keptPrefix() {
-        return REPLACED + Long.toHexString(snapshot.zxid().value()) + "-";
+    /// The beginning of the names under which the snapshot at `zxid` keeps the old files.
+    public static String keptPrefix(Zxid zxid) {
+        return REPLACED + Long.toHexString(zxid.value()) + "-";
     }
 
     private static void checkReadable(DataDirectory data, SnapshotFile installing) {
         try {
             installing.verify(data.rewriteDisk(), data.settings().maxRecordBytes());
         } catch (MalformedException malformed) {
-            throw new StorageFailure(
-                    Kind.UNUSABLE_DATA, "the snapshot " + installing + " is damaged: " + malformed.getMessage());
+            throw StorageFailure.unusable("the snapshot " + installing + " is damaged: " + malformed.getMessage());
         } catch (IOException failure) {
             // The decompressors report damage in this way, too.
             throw Diagnosis.ofRead(installing.path(), failure);

@@ -2,11 +2,15 @@ package io.quorate.auth;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The settings for authentication and ACLs. All access to the schemes goes through this class.
+/// The settings for authentication and ACLs, and the checks that use them. All access to the schemes goes through this
+/// class. ACL entries only grant permissions: there are no deny entries, and znodes do not inherit ACLs from their
+/// parents.
 ///
 /// @param skipAcl whether ACL checks are disabled
 /// @param schemes the authentication schemes; must be the same on all servers of an ensemble
@@ -16,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param closedRoot whether, in a newly created tree, only the super user may change the top level
 public record AuthSettings(boolean skipAcl, Schemes schemes, Set<String> required, boolean eager, boolean closedRoot) {
     public static final AuthSettings DEFAULT = new AuthSettings(false, Schemes.USUAL, Set.of(), false);
+
+    private static final String WORLD = "world";
 
     /// Creates settings with an open root, as in ZooKeeper.
     public AuthSettings(boolean skipAcl, Schemes schemes, Set<String> required, boolean eager) {
@@ -33,9 +39,46 @@ public record AuthSettings(boolean skipAcl, Schemes schemes, Set<String> require
         }
     }
 
-    /// Whether `acl` grants `permission` to a client with `identities`. If several bits are set, one suffices.
+    /// Whether `acl` grants `permission` to a client with `identities`. If several bits are set, one suffices. An empty
+    /// ACL grants everything. Undefined permission bits grant nothing.
     public boolean allows(@Nullable List<Acl> acl, int permission, List<Identity> identities) {
-        return skipAcl || AccessControl.allows(schemes, acl, permission, identities);
+        if (skipAcl || acl == null || acl.isEmpty()) {
+            return true;
+        }
+        int requestedBits = permission & Acl.ALL;
+        for (int i = 0; i < acl.size(); i++) {
+            Acl entry = acl.get(i);
+            if ((entry.permissions() & requestedBits) != 0 && matchesAny(entry.identity(), identities)) {
+                return true;
+            }
+        }
+        return isSuper(identities);
+    }
+
+    private static boolean isSuper(List<Identity> identities) {
+        for (int i = 0; i < identities.size(); i++) {
+            if (identities.get(i).scheme().equals(Identity.SUPER.scheme())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean matchesAny(Identity entry, List<Identity> identities) {
+        if (entry.equals(Identity.ANYONE)) {
+            return true;
+        }
+        Scheme scheme = schemes.named(entry.scheme());
+        if (scheme == null) {
+            return false;
+        }
+        for (int i = 0; i < identities.size(); i++) {
+            Identity identity = identities.get(i);
+            if (identity.scheme().equals(entry.scheme()) && scheme.matches(identity.id(), entry.id())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether a client with `identities` has authenticated with a required scheme, or none is required.
@@ -48,7 +91,40 @@ public record AuthSettings(boolean skipAcl, Schemes schemes, Set<String> require
     ///
     /// @return null if the ACL is null, is empty, or has an entry that can never match (INVALID_ACL)
     public @Nullable List<Acl> resolve(@Nullable List<@Nullable Acl> requested, List<Identity> identities) {
-        return AccessControl.resolve(schemes, requested, identities);
+        if (requested == null || requested.isEmpty()) {
+            return null;
+        }
+        if (requested.size() == 1 && Acl.OPEN.getFirst().equals(requested.getFirst())) {
+            return Acl.OPEN;
+        }
+        List<Acl> resolved = new ArrayList<>(requested.size());
+        for (@Nullable Acl entry : new LinkedHashSet<>(requested)) {
+            if (entry == null || !resolveEntry(entry, identities, resolved)) {
+                return null;
+            }
+        }
+        return List.copyOf(resolved);
+    }
+
+    private boolean resolveEntry(Acl entry, List<Identity> identities, List<Acl> resolved) {
+        Identity identity = entry.identity();
+        return switch (identity.scheme()) {
+            case WORLD -> identity.equals(Identity.ANYONE) && resolved.add(entry);
+            case Identity.AUTH -> {
+                int before = resolved.size();
+                for (Identity own : identities) {
+                    Scheme scheme = schemes.named(own.scheme());
+                    if (scheme != null && scheme.isAuthenticated()) {
+                        resolved.add(new Acl(entry.permissions(), own));
+                    }
+                }
+                yield resolved.size() > before;
+            }
+            default -> {
+                Scheme scheme = schemes.named(identity.scheme());
+                yield scheme != null && scheme.isValid(identity.id()) && resolved.add(entry);
+            }
+        };
     }
 
     /// Authenticates the credentials of an auth packet.

@@ -20,13 +20,6 @@ public final class WatchTrigger {
     public static void fire(Change change, Watches watches, Listener listener) {
         Watches.Delivery delivery = (watcher, type, path) -> listener.onEvent(
                 watcher, type, path, type == EventType.CHILDREN_CHANGED ? change.parentAcl() : change.acl());
-        switch (change.type()) {
-            case CREATED -> watches.fireCreated(change.path(), delivery);
-            case DELETED -> watches.fireDeleted(change.path(), delivery);
-            case DATA_CHANGED -> watches.fireDataChanged(change.path(), delivery);
-            case CHILDREN_CHANGED -> {
-                // Never recorded as a change: it is derived from a creation or deletion.
-            }
-        }
+        watches.fire(change.type(), change.path(), delivery);
     }
 }

@@ -229,31 +229,20 @@ public final class Watches {
 
     // ---- events
 
-    /// Fires the watches for the creation of `path`.
-    public void fireCreated(String path, Delivery delivery) {
+    /// Fires the watches for a change of `path`, and removes the one-shot watches that fired.
+    ///
+    /// @param type CREATED, DELETED or DATA_CHANGED. The first two also fire CHILDREN_CHANGED on the parent
+    public void fire(EventType type, String path, Delivery delivery) {
         lookup++;
-        notifyDataWatchers(EventType.CREATED, path, delivery);
-        notifyParent(path, delivery);
-    }
-
-    /// Fires the watches for the deletion of `path`.
-    public void fireDeleted(String path, Delivery delivery) {
-        lookup++;
-        notifyDataWatchers(EventType.DELETED, path, delivery);
-        // Use the same lookup, so that a watcher with a data watch and a child watch is notified only once.
-        notifyPath(EventType.DELETED, path, Watcher.IN_CHILD_TABLE, delivery);
-        notifyParent(path, delivery);
-    }
-
-    /// Fires the watches for a change to the data of `path`.
-    public void fireDataChanged(String path, Delivery delivery) {
-        lookup++;
-        notifyDataWatchers(EventType.DATA_CHANGED, path, delivery);
-    }
-
-    private void notifyParent(String path, Delivery delivery) {
-        lookup++;
-        notifyPath(EventType.CHILDREN_CHANGED, ZnodePath.parent(path), Watcher.IN_CHILD_TABLE, delivery);
+        notifyDataWatchers(type, path, delivery);
+        if (type == EventType.DELETED) {
+            // Use the same lookup, so that a watcher with a data watch and a child watch is notified only once.
+            notifyPath(type, path, Watcher.IN_CHILD_TABLE, delivery);
+        }
+        if (type != EventType.DATA_CHANGED) {
+            lookup++;
+            notifyPath(EventType.CHILDREN_CHANGED, ZnodePath.parent(path), Watcher.IN_CHILD_TABLE, delivery);
+        }
     }
 
     private void notifyDataWatchers(EventType type, String path, Delivery delivery) {

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.EventType;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -323,7 +324,7 @@ class ReadTest {
         service.create("/a").read(watching(OpCode.GET_DATA, "/a"));
         assertThat(service.isWatching("/a", DATA)).isTrue();
         Watches.Delivery nobody = (_, _, _) -> {};
-        service.watches.fireDataChanged("/a", nobody);
+        service.watches.fire(EventType.DATA_CHANGED, "/a", nobody);
         assertThat(service.isWatching("/a", DATA)).isFalse();
     }
 }

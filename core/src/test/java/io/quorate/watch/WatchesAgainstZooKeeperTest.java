@@ -2,6 +2,7 @@ package io.quorate.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.EventType;
 import io.quorate.model.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,21 +124,21 @@ class WatchesAgainstZooKeeperTest {
     private void create(String path) throws KeeperException {
         if (stock.getNode(path) == null && stock.getNode(ZnodePath.parent(path)) != null) {
             stock.createNode(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, -1, zxid++, 0, null);
-            watches.fireCreated(path, delivery);
+            watches.fire(EventType.CREATED, path, delivery);
         }
     }
 
     private void delete(String path) throws KeeperException {
         if (stock.getNode(path) != null && stock.getAllChildrenNumber(path) == 0) {
             stock.deleteNode(path, zxid++);
-            watches.fireDeleted(path, delivery);
+            watches.fire(EventType.DELETED, path, delivery);
         }
     }
 
     private void setData(String path) throws KeeperException {
         if (stock.getNode(path) != null) {
             stock.setData(path, new byte[0], 1, zxid++, 0);
-            watches.fireDataChanged(path, delivery);
+            watches.fire(EventType.DATA_CHANGED, path, delivery);
         }
     }
 }

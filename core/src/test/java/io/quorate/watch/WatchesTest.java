@@ -2,6 +2,7 @@ package io.quorate.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.EventType;
 import io.quorate.watch.Watches.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,19 +28,19 @@ class WatchesTest {
 
     private List<String> created(String path) {
         events.clear();
-        watches.fireCreated(path, delivery);
+        watches.fire(EventType.CREATED, path, delivery);
         return List.copyOf(events);
     }
 
     private List<String> deleted(String path) {
         events.clear();
-        watches.fireDeleted(path, delivery);
+        watches.fire(EventType.DELETED, path, delivery);
         return List.copyOf(events);
     }
 
     private List<String> dataChanged(String path) {
         events.clear();
-        watches.fireDataChanged(path, delivery);
+        watches.fire(EventType.DATA_CHANGED, path, delivery);
         return List.copyOf(events);
     }
 

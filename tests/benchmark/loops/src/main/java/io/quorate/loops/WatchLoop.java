@@ -1,5 +1,6 @@
 package io.quorate.loops;
 
+import io.quorate.model.EventType;
 import io.quorate.watch.Watches;
 import org.openjdk.jmh.annotations.Benchmark;
 
@@ -19,14 +20,14 @@ public class WatchLoop extends Microbenchmark {
     /// One change and ten thousand watchers.
     @Benchmark
     public long tellAll() {
-        watches.fireDataChanged("/watched", (watcher, type, path) -> notified += watcher);
+        watches.fire(EventType.DATA_CHANGED, "/watched", (watcher, type, path) -> notified += watcher);
         return notified;
     }
 
     /// A change without watchers, as for most writes.
     @Benchmark
     public long tellNobody() {
-        watches.fireDataChanged("/not/watched", (watcher, type, path) -> notified += watcher);
+        watches.fire(EventType.DATA_CHANGED, "/not/watched", (watcher, type, path) -> notified += watcher);
         return notified;
     }
 
@@ -34,7 +35,7 @@ public class WatchLoop extends Microbenchmark {
     @Benchmark
     public long watchOnce() {
         watches.add(1, "/once", Watches.Kind.DATA);
-        watches.fireDataChanged("/once", (watcher, type, path) -> notified += watcher);
+        watches.fire(EventType.DATA_CHANGED, "/once", (watcher, type, path) -> notified += watcher);
         return notified;
     }
 }

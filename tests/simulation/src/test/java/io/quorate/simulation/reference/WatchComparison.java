@@ -80,11 +80,7 @@ final class WatchComparison {
         Watches.Delivery delivery =
                 (watcher, type, path) -> delivered.get((int) watcher).add(type + " " + path);
         for (io.quorate.tree.Change change : changes) {
-            switch (change.type()) {
-                case CREATED -> watches.fireCreated(change.path(), delivery);
-                case DELETED -> watches.fireDeleted(change.path(), delivery);
-                default -> watches.fireDataChanged(change.path(), delivery);
-            }
+            watches.fire(change.type(), change.path(), delivery);
         }
         recent.add(zxid, changes);
         history.put(zxid.value(), reference.changesOf(zxid));

@@ -24,14 +24,14 @@ public final class AclCodec {
 
     private AclCodec() {}
 
-    /// Reads an ACL that a server has already validated. Returns null for a null vector.
-    public static @Nullable List<Acl> readStored(JuteReader in) {
+    /// Reads an ACL that a server has already validated. Returns `ifNull` for a null vector.
+    public static List<Acl> readStored(JuteReader in, List<Acl> ifNull) {
         if (in.skipIfNext(OPEN)) {
             return Acl.OPEN;
         }
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {
-            return null;
+            return ifNull;
         }
         Acl[] acl = new Acl[count];
         for (int i = 0; i < count; i++) {

@@ -1,6 +1,5 @@
 package io.quorate.protocol;
 
-import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +45,7 @@ public final class EncodedNames extends AbstractList<String> {
         JuteReader in = new JuteReader(bytes);
         List<String> names = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
-            byte[] name = in.readBuffer();
-            names.add(name == null ? "" : new String(name, StandardCharsets.UTF_8));
+            names.add(in.readNonNullString("name"));
         }
         return List.copyOf(names);
     }

@@ -4,7 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Reads jute primitives from a complete record. Malformed input throws only {@link MalformedException}.
@@ -30,10 +35,7 @@ public final class JuteReader {
     }
 
     public JuteReader(byte[] bytes, int offset, int length) {
-        if (offset < 0 || length < 0 || length > bytes.length - offset) {
-            throw new IndexOutOfBoundsException(
-                    "offset " + offset + " and length " + length + " in an array of " + bytes.length);
-        }
+        Objects.checkFromIndexSize(offset, length, bytes.length);
         this.bytes = bytes;
         this.start = offset;
         this.position = offset;
@@ -62,7 +64,7 @@ public final class JuteReader {
 
     public int readInt() {
         requireRemaining(Integer.BYTES, "int");
-        int value = intAt(position);
+        int value = intAt(bytes, position);
         position += Integer.BYTES;
         return value;
     }
@@ -70,14 +72,12 @@ public final class JuteReader {
     /// Returns the next int without consuming it.
     public int peekInt() {
         requireRemaining(Integer.BYTES, "int");
-        return intAt(position);
+        return intAt(bytes, position);
     }
 
     /// Consumes the next long only if there is one and it equals `marker`.
     public boolean skipMarker(long marker) {
-        boolean found = remaining() >= Long.BYTES
-                && intAt(position) == (int) (marker >> 32)
-                && intAt(position + Integer.BYTES) == (int) marker;
+        boolean found = remaining() >= Long.BYTES && longAt(bytes, position) == marker;
         position += found ? Long.BYTES : 0;
         return found;
     }
@@ -92,7 +92,7 @@ public final class JuteReader {
 
     public long readLong() {
         requireRemaining(Long.BYTES, "long");
-        long value = (long) LONG.get(bytes, position);
+        long value = longAt(bytes, position);
         position += Long.BYTES;
         return value;
     }
@@ -121,8 +121,7 @@ public final class JuteReader {
 
     /// Reads all remaining bytes into a new array.
     public byte[] readRest() {
-        byte[] copy = new byte[remaining()];
-        System.arraycopy(bytes, position, copy, 0, copy.length);
+        byte[] copy = Arrays.copyOfRange(bytes, position, end);
         position = end;
         return copy;
     }
@@ -169,6 +168,15 @@ public final class JuteReader {
         return count;
     }
 
+    /// Reads a vector into an unmodifiable list. A null vector reads as an empty list.
+    public <T extends @Nullable Object> List<T> readVector(int minBytesPerElement, Function<JuteReader, T> element) {
+        List<T> elements = new ArrayList<>();
+        for (int left = readCount(minBytesPerElement); left > 0; left--) {
+            elements.add(element.apply(this));
+        }
+        return Collections.unmodifiableList(elements);
+    }
+
     private int readLength(String field) {
         int length = readInt();
         if (length < -1 || length > remaining()) {
@@ -194,11 +202,11 @@ public final class JuteReader {
                 field + " at byte " + position() + " needs " + count + " bytes; only " + remaining() + " are left");
     }
 
-    private int intAt(int index) {
-        return intAt(bytes, index);
-    }
-
     public static int intAt(byte[] bytes, int index) {
         return (int) INT.get(bytes, index);
+    }
+
+    public static long longAt(byte[] bytes, int index) {
+        return (long) LONG.get(bytes, index);
     }
 }

@@ -22,7 +22,7 @@ class AclCodecTest {
         }));
 
         assertThat(written(out -> AclCodec.write(Acl.OPEN, out))).isEqualTo(OPEN);
-        assertThat(AclCodec.readStored(in)).isSameAs(Acl.OPEN);
+        assertThat(AclCodec.readStored(in, List.of())).isSameAs(Acl.OPEN);
         assertThat(in.readInt()).isEqualTo(7);
         assertThat(AclCodec.readRequested(new JuteReader(OPEN))).isEqualTo(Acl.OPEN);
     }
@@ -38,7 +38,7 @@ class AclCodecTest {
         for (List<Acl> acl : similar) {
             byte[] bytes = written(out -> AclCodec.write(acl, out));
 
-            assertThat(AclCodec.readStored(new JuteReader(bytes))).isEqualTo(acl);
+            assertThat(AclCodec.readStored(new JuteReader(bytes), List.of())).isEqualTo(acl);
             assertThat(AclCodec.readRequested(new JuteReader(bytes))).isEqualTo(acl);
         }
     }

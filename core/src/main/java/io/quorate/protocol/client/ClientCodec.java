@@ -112,18 +112,23 @@ public final class ClientCodec {
         if (op == null || op.kind() == OpCode.Kind.INTERNAL) {
             return new RequestFrame(xid, new Request.Unknown(type));
         }
-        try {
-            return new RequestFrame(xid, RequestCodec.readBody(op, in));
-        } catch (MalformedException e) {
-            return new RequestFrame(xid, new Request.Malformed(op, String.valueOf(e.getMessage())));
-        }
+        return new RequestFrame(xid, readRequestBody(op, in));
     }
 
     /// Reads only the body, as in a forwarded request. Server-internal operations are allowed here.
     ///
-    /// @throws MalformedException if the body cannot be decoded
+    /// @return {@link Request.Malformed} if the body cannot be decoded
     public static Request readRequestBody(OpCode op, JuteReader in) {
-        return RequestCodec.readBody(op, in);
+        try {
+            return RequestCodec.readBody(op, in);
+        } catch (MalformedException e) {
+            return new Request.Malformed(op, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Whether `operation` has a path, and is of a type that `multi` (multi or multiRead) may contain.
+    public static boolean isValidMember(OpCode multi, Request operation) {
+        return operation.path() != null && RequestCodec.allowedIn(multi).contains(operation.op());
     }
 
     public static void writeRequest(int xid, Request request, JuteWriter out) {

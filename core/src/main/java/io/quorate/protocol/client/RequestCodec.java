@@ -180,8 +180,12 @@ final class RequestCodec {
         return new Request.Multi(op, Collections.unmodifiableList(operations));
     }
 
+    static Set<OpCode> allowedIn(OpCode multi) {
+        return multi == OpCode.MULTI ? ALLOWED_IN_MULTI : ALLOWED_IN_MULTI_READ;
+    }
+
     private static Request readOperation(OpCode multi, int type, JuteReader in) {
-        Set<OpCode> allowed = multi == OpCode.MULTI ? ALLOWED_IN_MULTI : ALLOWED_IN_MULTI_READ;
+        Set<OpCode> allowed = allowedIn(multi);
         OpCode op = OpCode.of(type);
         if (op == null || !allowed.contains(op)) {
             throw new MalformedException("operation of type " + type + " in " + multi + " before byte " + in.position()

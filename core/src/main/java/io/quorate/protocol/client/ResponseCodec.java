@@ -29,13 +29,18 @@ final class ResponseCodec {
                 new Response.Created(in.readNonNullString("path"), readStat(in));
             case EXISTS, SET_DATA, SET_ACL -> new Response.StatOnly(readStat(in));
             case GET_DATA, RECONFIG -> new Response.Data(in.readBuffer(), readStat(in));
-            case GET_ACL -> new Response.AclAndStat(readAcl(in), readStat(in));
+            case GET_ACL -> new Response.AclAndStat(AclCodec.readStored(in, List.of()), readStat(in));
             case GET_CHILDREN, GET_EPHEMERALS, LIST_RECURSIVE -> new Response.Names(readNames(in));
             case GET_CHILDREN2, FILTERED_LIST -> new Response.NamesAndStat(readNames(in), readStat(in));
             case LIST_WITH_STATS_AND_DATA ->
-                new Response.Listing(readNames(in), readStat(in), readStats(in), readBuffers(in));
+                new Response.Listing(
+                        readNames(in),
+                        readStat(in),
+                        in.readVector(STAT_BYTES, ResponseCodec::readStat),
+                        in.<byte @Nullable []>readVector(Integer.BYTES, JuteReader::readBuffer));
             case GET_ALL_CHILDREN_NUMBER -> new Response.Count(in.readInt());
-            case WHO_AM_I -> new Response.Identities(readIdentities(in));
+            case WHO_AM_I ->
+                new Response.Identities(in.readVector(AclCodec.MIN_IDENTITY_BYTES, ResponseCodec::readUser));
             case SASL -> new Response.Token(in.readBuffer());
             case ADD_WATCH -> readWatchAdded(in);
             case MULTI, MULTI_READ -> readMulti(op, in);
@@ -129,24 +134,6 @@ final class ResponseCodec {
         out.writeLong(stat.pzxid());
     }
 
-    private static List<Stat> readStats(JuteReader in) {
-        int count = Math.max(in.readCount(STAT_BYTES), 0);
-        Stat[] stats = new Stat[count];
-        for (int i = 0; i < count; i++) {
-            stats[i] = readStat(in);
-        }
-        return List.of(stats);
-    }
-
-    private static List<byte @Nullable []> readBuffers(JuteReader in) {
-        int count = Math.max(in.readCount(Integer.BYTES), 0);
-        List<byte @Nullable []> buffers = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            buffers.add(in.readBuffer());
-        }
-        return Collections.unmodifiableList(buffers);
-    }
-
     private static void writeListing(Response.Listing listing, JuteWriter out) {
         writeNames(listing.names(), out);
         writeStat(listing.stat(), out);
@@ -156,21 +143,11 @@ final class ResponseCodec {
         listing.data().forEach(out::writeBuffer);
     }
 
-    private static List<Acl> readAcl(JuteReader in) {
-        List<Acl> acl = AclCodec.readStored(in);
-        return acl == null ? List.of() : acl;
-    }
-
-    private static List<Identity> readIdentities(JuteReader in) {
-        int count = Math.max(in.readCount(AclCodec.MIN_IDENTITY_BYTES), 0);
-        Identity[] identities = new Identity[count];
-        for (int i = 0; i < count; i++) {
-            String scheme = in.readNonNullString("scheme of an identity");
-            // ZooKeeper sends a null user name if it has no provider for the scheme.
-            String user = in.readString();
-            identities[i] = new Identity(scheme, user == null ? "" : user);
-        }
-        return List.of(identities);
+    private static Identity readUser(JuteReader in) {
+        String scheme = in.readNonNullString("scheme of an identity");
+        // ZooKeeper sends a null user name if it has no provider for the scheme.
+        String user = in.readString();
+        return new Identity(scheme, user == null ? "" : user);
     }
 
     private static void writeIdentities(List<Identity> identities, JuteWriter out) {

@@ -121,7 +121,7 @@ public final class ElectionCodec {
         if (length < Long.BYTES) {
             return -1;
         }
-        long version = new JuteReader(bytes, offset, length).readLong();
+        long version = JuteReader.longAt(bytes, offset);
         if (version >= 0) {
             return Long.BYTES;
         }

@@ -78,16 +78,15 @@ final class LeaderPacketCodec {
             case PeerMessage.Diff(Zxid zxid) -> Packet.write(Packet.DIFF, zxid, out);
             case PeerMessage.Trunc(Zxid zxid) -> Packet.write(Packet.TRUNC, zxid, out);
             case PeerMessage.Snap snap -> writeSnap(snap, out);
-            case PeerMessage.NewLeader newLeader -> writeNewLeader(newLeader, out);
+            case PeerMessage.NewLeader(Zxid zxid, String config) ->
+                Packet.write(
+                        Packet.NEWLEADER, zxid, config.isEmpty() ? null : config.getBytes(StandardCharsets.UTF_8), out);
             case PeerMessage.UpToDate ignored -> Packet.write(Packet.UPTODATE, Packet.NO_ZXID, out);
-            case PeerMessage.Proposal(LoggedTxn txn) -> writeTxn(Packet.PROPOSAL, txn, out);
-            case PeerMessage.Inform(LoggedTxn txn) -> writeTxn(Packet.INFORM, txn, out);
+            case PeerMessage.Proposal(LoggedTxn txn) -> Packet.write(Packet.PROPOSAL, txn.zxid(), txn.encoded(), out);
+            case PeerMessage.Inform(LoggedTxn txn) -> Packet.write(Packet.INFORM, txn.zxid(), txn.encoded(), out);
             case PeerMessage.Commit(Zxid zxid) -> Packet.write(Packet.COMMIT, zxid, out);
-            case PeerMessage.CommitAndActivate(Zxid zxid, ServerId designatedLeader) -> {
-                int begin = Packet.beginData(Packet.COMMITANDACTIVATE, zxid, out);
-                out.writeLong(designatedLeader.value());
-                Packet.endData(begin, List.of(), out);
-            }
+            case PeerMessage.CommitAndActivate(Zxid zxid, ServerId designatedLeader) ->
+                Packet.writeServers(Packet.COMMITANDACTIVATE, zxid, List.of(designatedLeader), out);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId designatedLeader) -> {
                 int begin = Packet.beginData(Packet.INFORMANDACTIVATE, txn.zxid(), out);
                 out.writeLong(designatedLeader.value());
@@ -103,14 +102,12 @@ final class LeaderPacketCodec {
             }
             case PeerMessage.Synced ignored -> Packet.write(Packet.SYNC, Zxid.ZERO, out);
             case PeerMessage.HandOver(ServerId successor) ->
-                Packet.writeServers(Packet.HANDOVER, List.of(successor), out);
-            case PeerMessage.HandOverRefused(String reason) -> {
-                int begin = Packet.beginData(Packet.HANDOVERREFUSED, Packet.NO_ZXID, out);
-                out.writeBytes(reason.getBytes(StandardCharsets.UTF_8));
-                Packet.endData(begin, List.of(), out);
-            }
+                Packet.writeServers(Packet.HANDOVER, Packet.NO_ZXID, List.of(successor), out);
+            case PeerMessage.HandOverRefused(String reason) ->
+                Packet.write(Packet.HANDOVERREFUSED, Packet.NO_ZXID, reason.getBytes(StandardCharsets.UTF_8), out);
             case PeerMessage.LastMove(Zxid zxid) -> Packet.write(Packet.LASTMOVE, zxid, out);
-            case PeerMessage.InSync(List<ServerId> voters) -> Packet.writeServers(Packet.INSYNC, voters, out);
+            case PeerMessage.InSync(List<ServerId> voters) ->
+                Packet.writeServers(Packet.INSYNC, Packet.NO_ZXID, voters, out);
             case PeerMessage.Renewed ignored -> Packet.write(Packet.RENEWED, Packet.NO_ZXID, out);
             case PeerMessage.Expiries expiries -> ExpiriesCodec.write(expiries, out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
@@ -162,16 +159,6 @@ final class LeaderPacketCodec {
         return data == null ? "" : new String(data.readRest(), StandardCharsets.UTF_8);
     }
 
-    private static void writeNewLeader(PeerMessage.NewLeader newLeader, JuteWriter out) {
-        if (newLeader.config().isEmpty()) {
-            Packet.write(Packet.NEWLEADER, newLeader.zxid(), out);
-            return;
-        }
-        int begin = Packet.beginData(Packet.NEWLEADER, newLeader.zxid(), out);
-        out.writeBytes(newLeader.config().getBytes(StandardCharsets.UTF_8));
-        Packet.endData(begin, List.of(), out);
-    }
-
     private static LoggedTxn readTxn(Packet packet) {
         return readTxn(
                 packet.type(), packet.zxid().value(), packet.requireData().readRest());
@@ -184,21 +171,6 @@ final class LeaderPacketCodec {
                     + " contains a txn with zxid " + txn.zxid() + "; expected the same");
         }
         return txn;
-    }
-
-    static void writeTxn(int type, LoggedTxn txn, JuteWriter out) {
-        writeTxn(type, txn.zxid(), txn.encoded(), out);
-    }
-
-    private static void writeTxn(int type, Zxid zxid, byte[] txn, JuteWriter out) {
-        int begin = Packet.beginData(type, zxid, out);
-        out.writeBytes(txn);
-        Packet.endData(begin, List.of(), out);
-    }
-
-    static void writeCommitted(Zxid zxid, byte[] txn, JuteWriter out) {
-        writeTxn(Packet.PROPOSAL, zxid, txn, out);
-        Packet.write(Packet.COMMIT, zxid, out);
     }
 
     private static ServerId readDesignatedLeader(Packet packet) {

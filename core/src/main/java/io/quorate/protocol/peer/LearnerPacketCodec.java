@@ -78,7 +78,7 @@ final class LearnerPacketCodec {
             }
             case PeerMessage.Forward forward -> writeForward(forward, out);
             case PeerMessage.HandOverRequest(ServerId successor) ->
-                Packet.writeServers(Packet.HANDOVERREQUEST, List.of(successor), out);
+                Packet.writeServers(Packet.HANDOVERREQUEST, Packet.NO_ZXID, List.of(successor), out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }
     }
@@ -165,11 +165,7 @@ final class LearnerPacketCodec {
         if (op == null || op == OpCode.ERROR || op == OpCode.DELETE_CONTAINER) {
             return new Request.Unknown(type);
         }
-        try {
-            return ClientCodec.readRequestBody(op, body);
-        } catch (MalformedException e) {
-            return new Request.Malformed(op, String.valueOf(e.getMessage()));
-        }
+        return ClientCodec.readRequestBody(op, body);
     }
 
     static void writeForward(PeerMessage.Forward forward, JuteWriter out) {

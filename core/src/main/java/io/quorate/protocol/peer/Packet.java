@@ -82,6 +82,15 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
         out.writeLong(-1);
     }
 
+    /// Writes a packet whose data is already encoded.
+    static void write(int type, Zxid zxid, byte @Nullable [] data, JuteWriter out) {
+        out.writeInt(type);
+        out.writeLong(zxid.value());
+        out.writeBuffer(data);
+        // Null identities.
+        out.writeInt(-1);
+    }
+
     /// Writes the start of a packet, up to its data.
     ///
     /// @return the position to pass to {@link #endData}
@@ -102,8 +111,8 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     }
 
     /// Appends a packet whose data are server ids.
-    static void writeServers(int type, List<ServerId> servers, JuteWriter out) {
-        int begin = beginData(type, NO_ZXID, out);
+    static void writeServers(int type, Zxid zxid, List<ServerId> servers, JuteWriter out) {
+        int begin = beginData(type, zxid, out);
         servers.forEach(server -> out.writeLong(server.value()));
         endData(begin, List.of(), out);
     }

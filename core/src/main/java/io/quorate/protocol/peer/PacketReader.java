@@ -120,8 +120,7 @@ public final class PacketReader {
     }
 
     private static long zxidAt(byte[] bytes, int offset) {
-        return (long) JuteReader.intAt(bytes, offset + Integer.BYTES) << Integer.SIZE
-                | Integer.toUnsignedLong(JuteReader.intAt(bytes, offset + 2 * Integer.BYTES));
+        return JuteReader.longAt(bytes, offset + Integer.BYTES);
     }
 
     private @Nullable JuteReader wholePacket(byte[] bytes, int offset, int length) {

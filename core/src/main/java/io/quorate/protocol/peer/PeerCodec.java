@@ -29,11 +29,6 @@ public final class PeerCodec {
     /// is -1 if more bytes are needed to determine it.
     ///
     /// @throws io.quorate.protocol.MalformedException if a length in the packet is out of range
-    public static int sizeOfPacket(byte[] bytes, int offset, int length) {
-        return sizeOfPacket(bytes, offset, length, JuteReader.MAX_BUFFER_BYTES);
-    }
-
-    /// Returns the size of the packet at `offset`, with a configured maximum buffer size.
     public static int sizeOfPacket(byte[] bytes, int offset, int length, int maxBufferBytes) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         extent.skip(Packet.TYPE_AND_ZXID_BYTES);
@@ -54,7 +49,7 @@ public final class PeerCodec {
         } else if (message instanceof PeerMessage.Ack ack) {
             Packet.write(Packet.ACK, ack.zxid(), out);
         } else if (message instanceof PeerMessage.Proposal proposal) {
-            LeaderPacketCodec.writeTxn(Packet.PROPOSAL, proposal.txn(), out);
+            Packet.write(Packet.PROPOSAL, proposal.txn().zxid(), proposal.txn().encoded(), out);
         } else if (message instanceof PeerMessage.Forward forward) {
             LearnerPacketCodec.writeForward(forward, out);
         } else {
@@ -73,7 +68,8 @@ public final class PeerCodec {
     ///
     /// @param txn the encoded txn, as stored in the log
     public static void writeCommitted(Zxid zxid, byte[] txn, JuteWriter out) {
-        LeaderPacketCodec.writeCommitted(zxid, txn, out);
+        Packet.write(Packet.PROPOSAL, zxid, txn, out);
+        Packet.write(Packet.COMMIT, zxid, out);
     }
 
     /// @throws io.quorate.protocol.MalformedException if the packet is malformed, or its data is invalid for

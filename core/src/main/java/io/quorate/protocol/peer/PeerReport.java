@@ -4,7 +4,6 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,10 +81,7 @@ public record PeerReport(
         long birthMillis = in.readLong();
         long memoryLimitBytes = Math.max(0, in.readLong());
         long lastBackupMillis = in.readLong();
-        List<ServerId> formerMembers = new ArrayList<>();
-        for (int left = in.readCount(Long.BYTES); left > 0; left--) {
-            formerMembers.add(new ServerId(in.readLong()));
-        }
+        List<ServerId> formerMembers = in.readVector(Long.BYTES, id -> new ServerId(id.readLong()));
         return new PeerReport(
                 rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
     }

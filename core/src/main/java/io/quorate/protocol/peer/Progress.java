@@ -5,7 +5,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -66,10 +65,8 @@ public record Progress(Map<ServerId, Mark> marks, List<EpochStart> epochs) {
         for (int left = in.readCount(ENTRY_BYTES); left > 0; left--) {
             marks.put(new ServerId(in.readLong()), new Mark(new Zxid(in.readLong()), in.readLong()));
         }
-        List<EpochStart> epochs = new ArrayList<>();
-        for (int left = in.readCount(ENTRY_BYTES); left > 0; left--) {
-            epochs.add(new EpochStart(in.readLong(), new Zxid(in.readLong()), in.readLong()));
-        }
+        List<EpochStart> epochs = in.readVector(
+                ENTRY_BYTES, entry -> new EpochStart(entry.readLong(), new Zxid(entry.readLong()), entry.readLong()));
         return new Progress(marks, epochs);
     }
 }

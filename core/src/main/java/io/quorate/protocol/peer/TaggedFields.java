@@ -114,7 +114,7 @@ record TaggedFields(
         }
         byte[] rest = in.readRest();
         int end = rest.length - FOOTER_BYTES;
-        if (end < 0 || !new JuteReader(rest, end + Integer.BYTES, Long.BYTES).skipMarker(MARKER)) {
+        if (end < 0 || JuteReader.longAt(rest, end + Integer.BYTES) != MARKER) {
             return legacy.read(new JuteReader(rest));
         }
         int length = JuteReader.intAt(rest, end);

@@ -30,19 +30,26 @@ public final class SnapshotDecoder {
     private static final byte[] EMPTY = {};
 
     private enum Stage {
-        HEADER,
-        SESSION_COUNT,
-        SESSIONS,
-        ACL_COUNT,
-        ACLS,
-        ZNODES,
-        SIGNATURE,
-        ZNODES_SEAL,
-        DIGEST_OR_LAST_ZXID,
-        DIGEST_SEAL,
-        LAST_ZXID,
-        LAST_ZXID_SEAL,
-        DONE
+        HEADER(SnapshotFormat.HEADER_BYTES),
+        SESSION_COUNT(Integer.BYTES),
+        SESSIONS(SnapshotFormat.SESSION_BYTES),
+        ACL_COUNT(Integer.BYTES),
+        ACLS(Long.BYTES + Integer.BYTES),
+        ZNODES(Integer.BYTES),
+        SIGNATURE(Integer.BYTES + SnapshotFormat.SIGNATURE.length()),
+        ZNODES_SEAL(SnapshotFormat.SEAL_BYTES),
+        DIGEST_OR_LAST_ZXID(SECTION_HEAD_BYTES),
+        DIGEST_SEAL(SnapshotFormat.SEAL_BYTES),
+        LAST_ZXID(Long.BYTES),
+        LAST_ZXID_SEAL(SnapshotFormat.SEAL_BYTES),
+        DONE(0);
+
+        /// The size of a record, or of its head if the size varies. Decoding waits for that many bytes.
+        final int minBytes;
+
+        Stage(int minBytes) {
+            this.minBytes = minBytes;
+        }
     }
 
     private final SnapshotSink sink;
@@ -56,8 +63,9 @@ public final class SnapshotDecoder {
 
     private @Nullable List<Acl> lastAcl;
     private Stage stage;
-    private int sessionsLeft;
-    private int aclsLeft;
+    /// The number of sessions or ACLs that are still to come.
+    private int recordsLeft;
+
     private @Nullable Zxid lastZxid;
     /// The start of an incomplete record.
     private byte[] pending = EMPTY;
@@ -148,7 +156,7 @@ public final class SnapshotDecoder {
         int position = offset;
         int end = offset + length;
         checksumPosition = offset;
-        while (stage != Stage.DONE) {
+        while (stage != Stage.DONE && end - position >= stage.minBytes) {
             int used = parseRecord(bytes, position, end - position);
             if (used == INCOMPLETE) {
                 break;
@@ -164,29 +172,24 @@ public final class SnapshotDecoder {
     /// @return its size, or {@link #INCOMPLETE} if more bytes are needed
     private int parseRecord(byte[] bytes, int offset, int length) {
         return switch (stage) {
-            case HEADER -> length < SnapshotFormat.HEADER_BYTES ? INCOMPLETE : readHeader(bytes, offset);
-            case SESSION_COUNT -> length < Integer.BYTES ? INCOMPLETE : readSessionCount(bytes, offset);
-            case SESSIONS -> sessionsLeft == 0 ? advanceTo(Stage.ACL_COUNT) : readSession(bytes, offset, length);
-            case ACL_COUNT -> length < Integer.BYTES ? INCOMPLETE : readAclCount(bytes, offset);
-            case ACLS -> aclsLeft == 0 ? advanceTo(Stage.ZNODES) : readAcl(bytes, offset, length);
+            case HEADER -> readHeader(bytes, offset);
+            case SESSION_COUNT -> readCount(bytes, offset, "sessions", Stage.SESSIONS, Stage.ACL_COUNT);
+            case SESSIONS -> readSession(bytes, offset);
+            case ACL_COUNT -> readCount(bytes, offset, "ACLs", Stage.ACLS, Stage.ZNODES);
+            case ACLS -> readAcl(bytes, offset, length);
             case ZNODES -> readZnode(bytes, offset, length);
-            case SIGNATURE -> readSignature(bytes, offset, length);
-            case ZNODES_SEAL -> verifySeal(bytes, offset, length, Stage.DIGEST_OR_LAST_ZXID);
+            case SIGNATURE -> readSignature(bytes, offset);
+            case ZNODES_SEAL -> verifySeal(bytes, offset, Stage.DIGEST_OR_LAST_ZXID);
             case DIGEST_OR_LAST_ZXID -> readOptionalSection(bytes, offset, length);
-            case DIGEST_SEAL -> verifySeal(bytes, offset, length, Stage.LAST_ZXID);
-            case LAST_ZXID -> length < Long.BYTES ? INCOMPLETE : lastZxid(bytes, offset);
-            case LAST_ZXID_SEAL -> verifySeal(bytes, offset, length, Stage.DONE);
+            case DIGEST_SEAL -> verifySeal(bytes, offset, Stage.LAST_ZXID);
+            case LAST_ZXID -> lastZxid(bytes, offset);
+            case LAST_ZXID_SEAL -> verifySeal(bytes, offset, Stage.DONE);
             case DONE -> INCOMPLETE;
         };
     }
 
-    private int advanceTo(Stage next) {
-        stage = next;
-        return 0;
-    }
-
     private int readHeader(byte[] bytes, int offset) {
-        int magic = new JuteReader(bytes, offset, SnapshotFormat.HEADER_BYTES).readInt();
+        int magic = JuteReader.intAt(bytes, offset);
         if (magic != SnapshotFormat.MAGIC) {
             throw new MalformedException("snapshot begins with " + Integer.toHexString(magic) + "; expected "
                     + Integer.toHexString(SnapshotFormat.MAGIC));
@@ -195,26 +198,20 @@ public final class SnapshotDecoder {
         return SnapshotFormat.HEADER_BYTES;
     }
 
-    private int readSessionCount(byte[] bytes, int offset) {
-        sessionsLeft = readCount(bytes, offset, "sessions");
-        stage = Stage.SESSIONS;
+    private int readCount(byte[] bytes, int offset, String what, Stage records, Stage ifNone) {
+        recordsLeft = JuteReader.intAt(bytes, offset);
+        if (recordsLeft < 0) {
+            throw new MalformedException("snapshot declares " + recordsLeft + " " + what + "; expected 0 or more");
+        }
+        stage = recordsLeft > 0 ? records : ifNone;
         return Integer.BYTES;
     }
 
-    private int readSession(byte[] bytes, int offset, int length) {
-        if (length < SnapshotFormat.SESSION_BYTES) {
-            return INCOMPLETE;
-        }
+    private int readSession(byte[] bytes, int offset) {
         JuteReader in = new JuteReader(bytes, offset, SnapshotFormat.SESSION_BYTES);
         sink.session(new SessionId(in.readLong()), in.readInt());
-        sessionsLeft--;
+        stage = --recordsLeft > 0 ? Stage.SESSIONS : Stage.ACL_COUNT;
         return SnapshotFormat.SESSION_BYTES;
-    }
-
-    private int readAclCount(byte[] bytes, int offset) {
-        aclsLeft = readCount(bytes, offset, "ACLs");
-        stage = Stage.ACLS;
-        return Integer.BYTES;
     }
 
     private int readAcl(byte[] bytes, int offset, int length) {
@@ -231,10 +228,8 @@ public final class SnapshotDecoder {
             return INCOMPLETE;
         }
         JuteReader in = new JuteReader(bytes, offset, size);
-        long index = in.readLong();
-        List<Acl> acl = AclCodec.readStored(in);
-        acls.put(index, acl == null ? Acl.OPEN : acl);
-        aclsLeft--;
+        acls.put(in.readLong(), AclCodec.readStored(in, Acl.OPEN));
+        stage = --recordsLeft > 0 ? Stage.ACLS : Stage.ZNODES;
         return size;
     }
 
@@ -267,7 +262,7 @@ public final class SnapshotDecoder {
 
     private EncodedZnode encodedZnode(byte[] bytes, int offset, int size) {
         int aclAt = offset + size - StoredStatCodec.BYTES - Long.BYTES;
-        return EncodedZnode.at(offset, bytes, aclForIndex(new JuteReader(bytes, aclAt, Long.BYTES).readLong()));
+        return EncodedZnode.at(offset, bytes, aclForIndex(JuteReader.longAt(bytes, aclAt)));
     }
 
     /// A fuzzy snapshot may refer to ACLs that are missing from its table. Replaying the log repairs them.
@@ -279,11 +274,8 @@ public final class SnapshotDecoder {
         return lastAcl;
     }
 
-    private int readSignature(byte[] bytes, int offset, int length) {
-        int size = Integer.BYTES + SnapshotFormat.SIGNATURE.length();
-        if (length < size) {
-            return INCOMPLETE;
-        }
+    private int readSignature(byte[] bytes, int offset) {
+        int size = Stage.SIGNATURE.minBytes;
         String signature = new JuteReader(bytes, offset, size).readString();
         if (!SnapshotFormat.SIGNATURE.equals(signature)) {
             throw new MalformedException("snapshot stream ends with signature '" + signature + "'; expected '"
@@ -294,9 +286,6 @@ public final class SnapshotDecoder {
     }
 
     private int readOptionalSection(byte[] bytes, int offset, int length) {
-        if (length < SECTION_HEAD_BYTES) {
-            return INCOMPLETE;
-        }
         JuteReader in = new JuteReader(bytes, offset, length);
         Zxid zxid = new Zxid(in.readLong());
         int version = in.readInt();
@@ -331,15 +320,12 @@ public final class SnapshotDecoder {
     }
 
     private int lastZxid(byte[] bytes, int offset) {
-        lastZxid = new Zxid(new JuteReader(bytes, offset, Long.BYTES).readLong());
+        lastZxid = new Zxid(JuteReader.longAt(bytes, offset));
         stage = Stage.LAST_ZXID_SEAL;
         return Long.BYTES;
     }
 
-    private int verifySeal(byte[] bytes, int offset, int length, Stage next) {
-        if (length < SnapshotFormat.SEAL_BYTES) {
-            return INCOMPLETE;
-        }
+    private int verifySeal(byte[] bytes, int offset, Stage next) {
         updateChecksum(bytes, offset);
         JuteReader in = new JuteReader(bytes, offset, SnapshotFormat.SEAL_BYTES);
         long storedChecksum = in.readLong();
@@ -358,13 +344,5 @@ public final class SnapshotDecoder {
             checksum.update(bytes, checksumPosition, upTo - checksumPosition);
         }
         checksumPosition = upTo;
-    }
-
-    private static int readCount(byte[] bytes, int offset, String what) {
-        int count = new JuteReader(bytes, offset, Integer.BYTES).readInt();
-        if (count < 0) {
-            throw new MalformedException("snapshot declares " + count + " " + what + "; expected 0 or more");
-        }
-        return count;
     }
 }

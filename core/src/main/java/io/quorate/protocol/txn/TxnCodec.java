@@ -31,6 +31,7 @@ public final class TxnCodec {
     private static final int HEADER_BYTES = 32;
     private static final int DIGEST_BYTES = 12;
     private static final int DEFAULT_BODY_BYTES = 64;
+    private static final int MAX_BYTES_PER_CHAR = 3;
     private static final int MIN_MEMBER_BYTES = 8;
     private static final int UNKNOWN_PARENT_CVERSION = -1;
     private static final Set<OpCode> ALLOWED_IN_MULTI = Collections.unmodifiableSet(EnumSet.of(
@@ -64,7 +65,7 @@ public final class TxnCodec {
     }
 
     public static byte[] encode(TxnHeader header, Txn txn, @Nullable TxnDigest digest) {
-        JuteWriter out = new JuteWriter(HEADER_BYTES + estimateSize(txn) + DIGEST_BYTES);
+        JuteWriter out = new JuteWriter(Math.toIntExact(HEADER_BYTES + estimateSize(txn, 1) + DIGEST_BYTES));
         out.writeLong(header.session().value());
         out.writeInt(header.cxid());
         out.writeLong(header.zxid().value());
@@ -82,6 +83,12 @@ public final class TxnCodec {
     public static LoggedTxn toLogged(TxnHeader header, Txn txn, @Nullable TxnDigest digest) {
         TxnDigest written = txn instanceof Txn.Failed ? null : digest;
         return new LoggedTxn(header, txn, written, encode(header, txn, written));
+    }
+
+    /// Returns an upper bound for the size of the encoded txn, much faster than encoding. It leaves out the paths of a
+    /// closeSession, which are limited when it is prepared.
+    public static long maxSize(Txn txn) {
+        return HEADER_BYTES + estimateSize(txn, MAX_BYTES_PER_CHAR) + DIGEST_BYTES;
     }
 
     private static Txn readBody(int type, JuteReader in) {
@@ -220,47 +227,50 @@ public final class TxnCodec {
 
     /// ZooKeeper treats a null ACL as open to anyone.
     private static List<Acl> readAcl(JuteReader in) {
-        List<Acl> acl = AclCodec.readStored(in);
-        return acl == null ? Acl.OPEN : acl;
+        return AclCodec.readStored(in, Acl.OPEN);
     }
 
-    /// Estimates the size of the body. The estimate is exact for most znode txns with ASCII paths, which saves
-    /// a copy of the encoded bytes.
-    private static int estimateSize(Txn txn) {
+    /// Estimates the size of the body. With one byte per character, the estimate is exact for most znode txns with
+    /// ASCII paths, which saves a copy of the encoded bytes.
+    private static long estimateSize(Txn txn, long bytesPerChar) {
         return switch (txn) {
             case Txn.Create create ->
                 2 * Integer.BYTES
-                        + create.path().length()
+                        + bytesPerChar * create.path().length()
                         + length(create.data())
-                        + estimateSize(create.acl())
+                        + estimateSize(create.acl(), bytesPerChar)
                         + (hasEphemeralFlag(create.type()) ? 1 : 0)
                         + Integer.BYTES
                         + (create.type() == OpCode.CREATE_TTL ? Long.BYTES : 0);
-            case Txn.Delete delete -> Integer.BYTES + delete.path().length();
-            case Txn.SetData setData -> 3 * Integer.BYTES + setData.path().length() + length(setData.data());
-            case Txn.Check check -> 2 * Integer.BYTES + check.path().length();
-            case Txn.Multi multi -> estimateSize(multi);
-            case Txn.SetAcl ignored -> DEFAULT_BODY_BYTES;
+            case Txn.Delete delete ->
+                Integer.BYTES + bytesPerChar * delete.path().length();
+            case Txn.SetData set ->
+                3 * Integer.BYTES + bytesPerChar * set.path().length() + length(set.data());
+            case Txn.SetAcl set ->
+                2 * Integer.BYTES + bytesPerChar * set.path().length() + estimateSize(set.acl(), bytesPerChar);
+            case Txn.Check check ->
+                2 * Integer.BYTES + bytesPerChar * check.path().length();
+            case Txn.Multi multi -> estimateSize(multi, bytesPerChar);
             case Txn.CreateSession ignored -> DEFAULT_BODY_BYTES;
             case Txn.CloseSession ignored -> DEFAULT_BODY_BYTES;
             case Txn.Failed ignored -> DEFAULT_BODY_BYTES;
         };
     }
 
-    private static int estimateSize(Txn.Multi multi) {
-        int size = Integer.BYTES;
+    private static long estimateSize(Txn.Multi multi, long bytesPerChar) {
+        long size = Integer.BYTES;
         for (Txn txn : multi.txns()) {
-            size += 2 * Integer.BYTES + estimateSize(txn);
+            size += 2 * Integer.BYTES + estimateSize(txn, bytesPerChar);
         }
         return size;
     }
 
-    private static int estimateSize(List<Acl> acl) {
-        int size = Integer.BYTES;
+    private static long estimateSize(List<Acl> acl, long bytesPerChar) {
+        long size = Integer.BYTES;
         for (Acl entry : acl) {
-            size += 3 * Integer.BYTES
-                    + entry.identity().scheme().length()
-                    + entry.identity().id().length();
+            int chars =
+                    entry.identity().scheme().length() + entry.identity().id().length();
+            size += 3 * Integer.BYTES + bytesPerChar * chars;
         }
         return size;
     }

@@ -156,7 +156,7 @@ class PeerCodecTest {
         int size = packet.length - 1 - Long.BYTES;
 
         for (int length = 0; length <= packet.length - 1; length++) {
-            int told = PeerCodec.sizeOfPacket(packet, 1, length);
+            int told = PeerCodec.sizeOfPacket(packet, 1, length, JuteReader.MAX_BUFFER_BYTES);
             if (length < size) {
                 assertThat(told).isIn(-1, size);
             } else {
@@ -172,7 +172,7 @@ class PeerCodecTest {
         byte[] scheme = hex("00000002 0000000100000005 ffffffff 00000001 00300000");
 
         for (byte[] packet : List.of(data, identities, scheme)) {
-            assertThatThrownBy(() -> PeerCodec.sizeOfPacket(packet, 0, packet.length))
+            assertThatThrownBy(() -> PeerCodec.sizeOfPacket(packet, 0, packet.length, JuteReader.MAX_BUFFER_BYTES))
                     .isInstanceOf(MalformedException.class);
         }
     }

@@ -42,7 +42,8 @@ class StockPeersTest {
                 new QuorumPacket(1, -1, data, List.of(new Id("ip", "::1"), new Id("digest", "a:b"))));
 
         assertThat(written(out -> PeerCodec.write(forward, out))).isEqualTo(packet);
-        assertThat(PeerCodec.sizeOfPacket(packet, 0, packet.length)).isEqualTo(packet.length);
+        assertThat(PeerCodec.sizeOfPacket(packet, 0, packet.length, JuteReader.MAX_BUFFER_BYTES))
+                .isEqualTo(packet.length);
         assertThat(PeerCodec.readFromLearner(new JuteReader(packet)))
                 .usingRecursiveComparison()
                 .isEqualTo(forward);

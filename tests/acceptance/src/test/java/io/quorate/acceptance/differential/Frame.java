@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
-import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import java.util.Arrays;
@@ -44,11 +43,7 @@ record Frame(Request request, byte[] body, @Nullable String distortion) {
         if (!isCorrupted() || request instanceof Request.Unknown) {
             return request;
         }
-        try {
-            return ClientCodec.readRequestBody(op(), new JuteReader(body));
-        } catch (MalformedException e) {
-            return new Request.Malformed(op(), String.valueOf(e.getMessage()));
-        }
+        return ClientCodec.readRequestBody(op(), new JuteReader(body));
     }
 
     boolean isCorrupted() {

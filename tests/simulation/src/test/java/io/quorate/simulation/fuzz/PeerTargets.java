@@ -52,7 +52,7 @@ final class PeerTargets {
         DeepEquality.check(whole.messages, cut.messages);
         DeepEquality.check(whole.error == null, cut.error == null);
         whole.messages.forEach(message -> writeAndRead(message, codec));
-        checkPrefixes(stream, PeerCodec::sizeOfPacket);
+        checkPrefixes(stream, PeerTargets::sizeOfPacket);
         checkReader(stream, direction, whole);
     }
 
@@ -77,9 +77,13 @@ final class PeerTargets {
         DeepEquality.check(true, malformed || expected.error == null);
     }
 
+    private static int sizeOfPacket(byte[] bytes, int offset, int length) {
+        return PeerCodec.sizeOfPacket(bytes, offset, length, JuteReader.MAX_BUFFER_BYTES);
+    }
+
     private static void writeAndRead(PeerMessage message, Function<JuteReader, PeerMessage> codec) {
         byte[] written = PeerSeeds.written(message);
-        DeepEquality.check(written.length, PeerCodec.sizeOfPacket(written, 0, written.length));
+        DeepEquality.check(written.length, sizeOfPacket(written, 0, written.length));
         DeepEquality.check(message, codec.apply(new JuteReader(written)));
     }
 
@@ -102,11 +106,11 @@ final class PeerTargets {
             System.arraycopy(bytes, offset, all, unread.length, length);
             int position = 0;
             try {
-                int size = PeerCodec.sizeOfPacket(all, position, all.length - position);
+                int size = sizeOfPacket(all, position, all.length - position);
                 while (size >= 0 && size <= all.length - position) {
                     messages.add(codec.apply(new JuteReader(all, position, size)));
                     position += size;
-                    size = PeerCodec.sizeOfPacket(all, position, all.length - position);
+                    size = sizeOfPacket(all, position, all.length - position);
                 }
             } catch (MalformedException e) {
                 error = e.getMessage();

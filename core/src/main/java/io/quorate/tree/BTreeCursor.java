@@ -1,9 +1,11 @@
 package io.quorate.tree;
 
+import java.util.Iterator;
+import java.util.Map;
 import java.util.NoSuchElementException;
 
-/// A position in a B-tree: at an entry, or at the end.
-final class BTreeCursor {
+/// Iterates over the keys of a B-tree in ascending order.
+final class BTreeCursor implements Iterator<Object> {
     private final CopyOnWriteBTree<?> tree;
     private final int stride;
 
@@ -28,8 +30,8 @@ final class BTreeCursor {
         }
     }
 
-    /// Moves to the first entry that is not less than `probe`.
-    void seek(Object probe) {
+    /// Moves to the first entry that is not less than `probe`, and returns whether it is equal.
+    boolean seek(Object probe) {
         for (int level = tree.height; level > 0; level--) {
             indexes[level] = tree.childIndex(pages[level], probe);
             pages[level - 1] = CopyOnWriteBTree.childPage(pages[level], indexes[level]);
@@ -37,6 +39,7 @@ final class BTreeCursor {
         int i = tree.search(pages[0], stride, probe);
         indexes[0] = i >= 0 ? i : -i - 1;
         skipExhaustedLeaf();
+        return i >= 0;
     }
 
     /// Moves to the next leaf, if the current leaf is exhausted and is not the last.
@@ -55,23 +58,25 @@ final class BTreeCursor {
         return indexes[level] >= CopyOnWriteBTree.entryCount(pages[level], tree.stride(level));
     }
 
-    boolean atEnd() {
-        return isExhausted(0);
+    @Override
+    public boolean hasNext() {
+        return !isExhausted(0);
     }
 
-    Object key() {
-        return CopyOnWriteBTree.key(pages[0], stride, indexes[0]);
-    }
-
-    Object value() {
-        return CopyOnWriteBTree.value(pages[0], stride, indexes[0]);
-    }
-
-    void advance() {
-        if (atEnd()) {
+    @Override
+    public Object next() {
+        if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        indexes[0]++;
+        Object key = CopyOnWriteBTree.key(pages[0], stride, indexes[0]++);
         skipExhaustedLeaf();
+        return key;
+    }
+
+    /// Like {@link #next}, but returns the key with its value.
+    Map.Entry<Object, Object> nextEntry() {
+        Object[] leaf = pages[0];
+        int i = indexes[0];
+        return Map.entry(next(), CopyOnWriteBTree.value(leaf, stride, i));
     }
 }

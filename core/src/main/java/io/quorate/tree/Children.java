@@ -5,7 +5,6 @@ import io.quorate.protocol.JuteWriter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /// The set of a znode's children, ordered by the bytes of their names. It is immutable, except for its {@link
@@ -35,11 +34,6 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
     @Override
     int leafStride() {
         return 1;
-    }
-
-    @Override
-    int compare(Object probe, Object key) {
-        return ((ZnodeName) probe).compareTo(Znode.nameOfPacked(key));
     }
 
     /// Copies the name, so that the separator does not keep a large or deleted znode in memory.
@@ -225,22 +219,18 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
     /// length per name. The first name is returned even if it exceeds the limit.
     List<String> namesAfter(@Nullable ZnodeName after, int bytes) {
         BTreeCursor cursor = cursor();
-        if (after != null) {
-            cursor.seek(after);
-            if (!cursor.atEnd() && compare(after, cursor.key()) == 0) {
-                cursor.advance();
-            }
+        if (after != null && cursor.seek(after)) {
+            cursor.next();
         }
         List<String> names = new ArrayList<>();
         int left = bytes;
-        while (!cursor.atEnd()) {
-            ZnodeName name = Znode.nameOfPacked(cursor.key());
+        while (cursor.hasNext()) {
+            ZnodeName name = Znode.nameOfPacked(cursor.next());
             left -= Integer.BYTES + name.length();
             if (left < 0 && !names.isEmpty()) {
                 break;
             }
             names.add(name.toString());
-            cursor.advance();
         }
         return names;
     }
@@ -251,17 +241,12 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
-                return !cursor.atEnd();
+                return cursor.hasNext();
             }
 
             @Override
             public Znode next() {
-                if (cursor.atEnd()) {
-                    throw new NoSuchElementException();
-                }
-                Znode child = Znode.unpacked(cursor.key());
-                cursor.advance();
-                return child;
+                return Znode.unpacked(cursor.next());
             }
         };
     }

@@ -50,8 +50,8 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
     /// The number of array slots per leaf entry: one or two.
     abstract int leafStride();
 
-    /// @param key the key of a leaf entry, or a separator
-    abstract int compare(Object probe, Object key);
+    /// Returns the index of the entry in `page` that matches `probe`, or `-1 - insertionPoint`.
+    abstract int search(Object[] page, int stride, Object probe);
 
     /// Returns the separator for `key`, which may outlive the entry. The separator for a separator is itself.
     abstract Object separator(Object key);
@@ -142,25 +142,6 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
             page = childPage(page, indexAt(position, level));
         }
         return page;
-    }
-
-    /// Returns the index of the entry in `page` that matches `probe`, or `-1 - insertionPoint`.
-    int search(Object[] page, int stride, Object probe) {
-        int low = 0;
-        int high = entryCount(page, stride) - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = compare(probe, key(page, stride, middle));
-            if (order == 0) {
-                return middle;
-            }
-            if (order > 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -low - 1;
     }
 
     /// The index of the child page in whose range `probe` falls.

@@ -91,10 +91,7 @@ final class Lookahead {
             if (end == path.length || path[end] != '/') {
                 return false;
             }
-            end = from;
-            while (end < path.length && path[end] != '/') {
-                end++;
-            }
+            end = ZnodeName.endAfter(path, end, path.length);
             name = new ZnodeName(path, from, end);
             children = znode.children();
             page = children.root;

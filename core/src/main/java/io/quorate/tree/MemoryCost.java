@@ -91,7 +91,7 @@ public final class MemoryCost {
     }
 
     /// The length of `path` in UTF-8.
-    static int utf8Length(String path) {
+    public static int utf8Length(String path) {
         int bytes = path.length();
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable, thread-safe sorted map. {@link #with} and {@link #without} return a new map that shares nearly
@@ -30,8 +30,22 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
 
     @Override
     @SuppressWarnings("unchecked")
-    int compare(Object probe, Object key) {
-        return ((K) probe).compareTo((K) key);
+    int search(Object[] page, int stride, Object probe) {
+        int low = 0;
+        int high = entryCount(page, stride) - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = ((K) probe).compareTo((K) key(page, stride, middle));
+            if (order == 0) {
+                return middle;
+            }
+            if (order > 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
     }
 
     @Override
@@ -80,21 +94,9 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
     }
 
     /// The keys in ascending order.
+    @SuppressWarnings("unchecked")
     public Iterable<K> keys() {
-        return () -> {
-            Iterator<Map.Entry<K, V>> entries = iterator();
-            return new Iterator<>() {
-                @Override
-                public boolean hasNext() {
-                    return entries.hasNext();
-                }
-
-                @Override
-                public K next() {
-                    return entries.next().getKey();
-                }
-            };
-        };
+        return () -> (Iterator<K>) (Iterator<?>) cursor();
     }
 
     /// Returns the keys in ascending order, in a new list.
@@ -108,51 +110,36 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
             implements Iterator<Map.Entry<K, V>> {
         @Override
         public boolean hasNext() {
-            return !cursor.atEnd();
+            return cursor.hasNext();
         }
 
         @Override
         @SuppressWarnings("unchecked")
         public Map.Entry<K, V> next() {
-            if (cursor.atEnd()) {
-                throw new NoSuchElementException();
-            }
-            Map.Entry<K, V> entry = Map.entry((K) cursor.key(), (V) cursor.value());
-            cursor.advance();
-            return entry;
+            return (Map.Entry<K, V>) (Map.Entry<?, ?>) cursor.nextEntry();
         }
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        if (!(other instanceof OrderedMap<?, ?> map) || map.size() != size()) {
-            return false;
-        }
-        if (isSamePage(map.root, root)) {
-            return true;
-        }
-        Iterator<?> theirs = map.iterator();
-        for (Map.Entry<K, V> entry : this) {
-            if (!entry.equals(theirs.next())) {
-                return false;
-            }
-        }
-        return true;
+        return other instanceof OrderedMap<?, ?> map
+                && map.size() == size()
+                && (isSamePage(map.root, root) || entryList().equals(map.entryList()));
     }
 
     @Override
     public int hashCode() {
-        int hash = 0;
-        for (Map.Entry<K, V> entry : this) {
-            hash = 31 * hash + entry.hashCode();
-        }
-        return hash;
+        return entryList().hashCode();
     }
 
     @Override
     public String toString() {
-        List<String> entries = new ArrayList<>();
-        forEach(entry -> entries.add(entry.toString()));
-        return "{" + String.join(", ", entries) + "}";
+        return entryList().stream().map(Object::toString).collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    private List<Map.Entry<K, V>> entryList() {
+        List<Map.Entry<K, V>> entries = new ArrayList<>(size());
+        forEach(entries::add);
+        return entries;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.tree;
 
-import io.quorate.model.Invariant;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.txn.Txn;
 
@@ -8,15 +7,15 @@ import io.quorate.protocol.txn.Txn;
 /// can look like a TTL, and in the layout of ZooKeeper 3.5.3 so does every session id of servers 128 and above.
 /// So the type is determined once, when the znode is created or loaded, and stored with the value.
 enum OwnerType {
-    NONE(0),
-    SESSION(1),
-    CONTAINER(2),
-    TTL(3);
+    NONE,
+    SESSION,
+    CONTAINER,
+    TTL;
+
+    private static final OwnerType[] BY_CODE = values();
 
     /// Bits 63 to 40 of a TTL znode's `ephemeralOwner`: the extended type marker and feature number 0.
     private static final long TTL_MARKER = Txn.ttlOwner(0) >>> 40;
-
-    private static final long TTL_MASK = (1L << 40) - 1;
 
     /// Returns the type of the znode that `create` creates.
     static OwnerType of(Txn.Create create) {
@@ -25,11 +24,6 @@ enum OwnerType {
             case CREATE_TTL -> TTL;
             default -> create.ephemeral() ? SESSION : NONE;
         };
-    }
-
-    /// Infers the type from the `ephemeralOwner` value alone.
-    static OwnerType of(long owner) {
-        return of(owner, TtlForms.MARKED, OrderedMap.empty());
     }
 
     /// Infers the type of a znode in a snapshot.
@@ -54,27 +48,16 @@ enum OwnerType {
     }
 
     static long ttlMillis(long owner) {
-        return owner & TTL_MASK;
-    }
-
-    private final byte code;
-
-    OwnerType(int code) {
-        this.code = (byte) code;
+        return owner & Txn.MAX_TTL_MILLIS;
     }
 
     /// The byte that is stored in a {@link ZnodeRecord}.
+    @SuppressWarnings("EnumOrdinal") // records exist only in memory
     byte code() {
-        return code;
+        return (byte) ordinal();
     }
 
     static OwnerType ofCode(byte code) {
-        return switch (code) {
-            case 0 -> NONE;
-            case 1 -> SESSION;
-            case 2 -> CONTAINER;
-            case 3 -> TTL;
-            default -> throw Invariant.violation("unknown owner type code %s", code);
-        };
+        return BY_CODE[code];
     }
 }

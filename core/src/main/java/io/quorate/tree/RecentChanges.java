@@ -10,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -189,9 +188,7 @@ public final class RecentChanges {
     /// Returns the retained changes after `zxid`, oldest first.
     public List<Change> after(long zxid) {
         ArrayDeque<Segment> later = new ArrayDeque<>();
-        Iterator<Segment> newestFirst = segments.descendingIterator();
-        while (newestFirst.hasNext()) {
-            Segment segment = newestFirst.next();
+        for (Segment segment : segments.reversed()) {
             if (segment.lastZxid <= zxid) {
                 break;
             }

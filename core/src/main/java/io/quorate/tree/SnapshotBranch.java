@@ -160,12 +160,11 @@ final class SnapshotBranch {
         if (added.isEmpty()) {
             return done.znode;
         }
-        if (!isAscending(added)) {
+        if (firstOutOfOrder(added) != null) {
             added.sort(Comparator.comparing(Znode::nameOfPacked));
-            for (int i = 1; i < added.size(); i++) {
-                if (Znode.nameOfPacked(added.get(i)).equals(Znode.nameOfPacked(added.get(i - 1)))) {
-                    throw duplicateError(done, added.get(i));
-                }
+            Object duplicate = firstOutOfOrder(added);
+            if (duplicate != null) {
+                throw duplicateError(done, duplicate);
             }
         }
         Znode znode = Znode.unpacked(done.znode);
@@ -175,14 +174,14 @@ final class SnapshotBranch {
         return znode.withChildren(children).packed();
     }
 
-    /// Always true for snapshots that Quorate wrote.
-    private static boolean isAscending(List<Object> added) {
+    /// The first child whose name is not greater than the one before. Always null for snapshots that Quorate wrote.
+    private static @Nullable Object firstOutOfOrder(List<Object> added) {
         for (int i = 1; i < added.size(); i++) {
             if (Znode.nameOfPacked(added.get(i)).compareTo(Znode.nameOfPacked(added.get(i - 1))) <= 0) {
-                return false;
+                return added.get(i);
             }
         }
-        return true;
+        return null;
     }
 
     private Children mergeChildren(OpenZnode done, Znode znode) {
@@ -209,10 +208,7 @@ final class SnapshotBranch {
             OpenZnode parent = last();
             Znode znode = Znode.unpacked(withAddedChildren(parent));
             int from = image.pathFrom() + parent.pathBytes + 1;
-            int end = from;
-            while (!isNameEnd(image.path(), end, slash)) {
-                end++;
-            }
+            int end = ZnodeName.endAfter(image.path(), from - 1, slash);
             ZnodeName name = new ZnodeName(image.path(), from, end);
             Znode child = znode.children().get(name);
             if (child == null) {

@@ -6,8 +6,8 @@ import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSource;
-import io.quorate.protocol.snapshot.ZnodeCursor;
 import io.quorate.protocol.snapshot.ZnodeImage;
+import io.quorate.protocol.snapshot.ZnodeView;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
@@ -256,13 +256,13 @@ public final class Tree implements SnapshotSource {
 
     /// The paths of the ephemeral znodes of `session`, as keys.
     public OrderedMap<String, Boolean> ephemeralsOf(SessionId session) {
-        OrderedMap<String, Boolean> owned = ephemerals().get(session);
+        OrderedMap<String, Boolean> owned = indexes.ephemerals().get(session);
         return owned == null ? OrderedMap.empty() : owned;
     }
 
     /// The sessions that own ephemeral znodes.
     public Iterable<SessionId> ephemeralOwners() {
-        return ephemerals().keys();
+        return indexes.ephemerals().keys();
     }
 
     /// The paths of the containers, as keys.
@@ -357,7 +357,7 @@ public final class Tree implements SnapshotSource {
     }
 
     @Override
-    public ZnodeCursor znodeCursor() {
+    public Iterator<ZnodeView> znodeViews() {
         return new ZnodeWalk(sealedRoot());
     }
 
@@ -373,10 +373,6 @@ public final class Tree implements SnapshotSource {
 
     TreeIndexes indexes() {
         return indexes;
-    }
-
-    OrderedMap<SessionId, OrderedMap<String, Boolean>> ephemerals() {
-        return indexes.ephemerals();
     }
 
     long znodeBytes() {

@@ -234,8 +234,11 @@ final class TreeEdit {
         }
     }
 
-    /// Adds (`sign` is 1) or subtracts (-1) the memory of a znode, without its children.
+    /// Adds (`sign` is 1) or subtracts (-1) a znode, without its children, in the digest and the counters.
     private void count(String path, Znode znode, int sign) {
+        digest += sign * znode.digest();
+        dataSize += (long) sign * sizeOf(path, znode);
+        znodeCount += sign;
         long bytes = MemoryCost.ofZnode(
                 MemoryCost.utf8Length(path), znode.nameLength(), znode.dataLength(), znode.storedAcl());
         if (znode.isEphemeral() || znode.isContainer() || znode.isTtl()) {
@@ -247,10 +250,7 @@ final class TreeEdit {
 
     /// Adds a new znode at `path` to the digest, counters and indexes.
     void register(String path, Znode znode) {
-        digest += znode.digest();
-        dataSize += sizeOf(path, znode);
         count(path, znode, 1);
-        znodeCount++;
         if (znode.isEphemeral()) {
             SessionId owner = znode.owner();
             ephemerals = ephemerals.with(owner, ephemeralsOf(owner).with(path, true));
@@ -277,11 +277,8 @@ final class TreeEdit {
     }
 
     private void unregister(String path, Znode znode) {
-        digest -= znode.digest();
-        dataSize -= sizeOf(path, znode);
         count(path, znode, -1);
         onChildrenChanged(znode.children(), Children.EMPTY);
-        znodeCount--;
         if (znode.isEphemeral()) {
             SessionId owner = znode.owner();
             OrderedMap<String, Boolean> left = ephemeralsOf(owner).without(path);

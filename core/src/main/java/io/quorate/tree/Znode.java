@@ -116,7 +116,7 @@ public final class Znode {
     /// Creates a childless znode. The path is needed for the digest.
     static Znode at(String path, ZnodeContent content) {
         byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
-        OwnerType ownerType = OwnerType.of(content.stat().ephemeralOwner());
+        OwnerType ownerType = OwnerType.of(content.stat().ephemeralOwner(), TtlForms.MARKED, OrderedMap.empty());
         return of(ZnodeName.lastOf(bytes, 0, bytes.length), content, ownerType)
                 .digested(new ZnodeDigest(), bytes, bytes.length);
     }

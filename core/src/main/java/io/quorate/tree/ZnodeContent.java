@@ -15,34 +15,26 @@ record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat 
         return new ZnodeContent(data, other, stat);
     }
 
-    ZnodeContent withStat(StoredStat other) {
-        return new ZnodeContent(data, acl, other);
-    }
-
     ZnodeContent withAversion(int aversion) {
-        return withStat(new StoredStat(
-                stat.czxid(),
-                stat.mzxid(),
-                stat.ctime(),
-                stat.mtime(),
-                stat.version(),
-                stat.cversion(),
-                aversion,
-                stat.ephemeralOwner(),
-                stat.pzxid()));
+        return withStat(stat.cversion(), aversion, stat.pzxid());
     }
 
     /// Returns a copy with the stat fields that change when a child is created or deleted.
     ZnodeContent withChildHistory(ChildHistory history) {
-        return withStat(new StoredStat(
+        return withStat(history.cversion(), stat.aversion(), history.pzxid());
+    }
+
+    private ZnodeContent withStat(int cversion, int aversion, long pzxid) {
+        StoredStat changed = new StoredStat(
                 stat.czxid(),
                 stat.mzxid(),
                 stat.ctime(),
                 stat.mtime(),
                 stat.version(),
-                history.cversion(),
-                stat.aversion(),
+                cversion,
+                aversion,
                 stat.ephemeralOwner(),
-                history.pzxid()));
+                pzxid);
+        return new ZnodeContent(data, acl, changed);
     }
 }

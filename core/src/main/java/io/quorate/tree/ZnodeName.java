@@ -32,6 +32,15 @@ record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName
         return at;
     }
 
+    /// Returns the end of the name that follows `slash`, in a path that ends at `to`.
+    static int endAfter(byte[] path, int slash, int to) {
+        int end = slash + 1;
+        while (end < to && path[end] != '/') {
+            end++;
+        }
+        return end;
+    }
+
     int length() {
         return to - from;
     }

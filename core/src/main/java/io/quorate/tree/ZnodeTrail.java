@@ -61,7 +61,7 @@ final class ZnodeTrail {
         Children children = root.children();
         int slash = 0;
         while (true) {
-            int end = endOfName(bytes, slash, bytes.length);
+            int end = ZnodeName.endAfter(bytes, slash, bytes.length);
             Object packed = children.packedChild(bytes, slash + 1, end);
             if (packed == null || end == bytes.length) {
                 return packed == null ? null : Znode.unpacked(packed);
@@ -78,14 +78,6 @@ final class ZnodeTrail {
             return "/";
         }
         return path.length() == 1 && path.charAt(0) == '/' ? "" : path;
-    }
-
-    private static int endOfName(byte[] path, int slash, int length) {
-        int end = slash + 1;
-        while (end < length && path[end] != '/') {
-            end++;
-        }
-        return end;
     }
 
     /// Moves to `target`, and returns its znode, or null if there is none.
@@ -144,7 +136,7 @@ final class ZnodeTrail {
     private Outcome descend(boolean isLikelyLast) {
         while (ends[depth] < length) {
             int slash = ends[depth];
-            int end = endOfName(bytes, slash, length);
+            int end = ZnodeName.endAfter(bytes, slash, length);
             if (bytes[slash] != '/' || end == slash + 1) {
                 return Outcome.UNREACHABLE;
             }

@@ -3,20 +3,20 @@ package io.quorate.tree;
 import io.quorate.model.Acl;
 import io.quorate.model.StoredStat;
 import io.quorate.protocol.JuteWriter;
-import io.quorate.protocol.snapshot.ZnodeCursor;
 import io.quorate.protocol.snapshot.ZnodeImage;
+import io.quorate.protocol.snapshot.ZnodeView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Traverses all znodes depth first: each znode before its children, and siblings in ascending order of name.
-final class ZnodeWalk implements ZnodeCursor {
+/// The walk is itself the view of its current znode.
+final class ZnodeWalk implements Iterator<ZnodeView>, ZnodeView {
     /// A znode with children not yet visited, and the length of its path.
     private record Level(int pathBytes, BTreeCursor children) {}
 
@@ -46,37 +46,31 @@ final class ZnodeWalk implements ZnodeCursor {
 
             @Override
             public ZnodeImage next() {
-                if (!walk.advance()) {
-                    throw new NoSuchElementException();
-                }
-                return walk.image();
+                return walk.next().image();
             }
         };
     }
 
-    private boolean hasNext() {
+    @Override
+    public boolean hasNext() {
         return current == null || !levels.isEmpty();
     }
 
     @Override
-    public boolean advance() {
+    public ZnodeWalk next() {
         if (current == null) {
             visit(root);
-            return true;
+            return this;
         }
-        Level level = levels.peek();
-        if (level == null) {
-            return false;
-        }
-        Object child = level.children.key();
-        level.children.advance();
-        if (level.children.atEnd()) {
+        Level level = levels.element();
+        Object child = level.children.next();
+        if (!level.children.hasNext()) {
             levels.pop();
         }
         pathBytes = level.pathBytes;
         appendName(Znode.nameOfPacked(child));
         visit(child);
-        return true;
+        return this;
     }
 
     private void visit(Object packed) {
@@ -97,7 +91,7 @@ final class ZnodeWalk implements ZnodeCursor {
     }
 
     private Znode current() {
-        return Znode.unpacked(Objects.requireNonNull(current, "advance first"));
+        return Znode.unpacked(Objects.requireNonNull(current, "call next first"));
     }
 
     @Override

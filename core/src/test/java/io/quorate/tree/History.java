@@ -216,7 +216,7 @@ final class History {
         assertThat(tree.approximateDataSize()).isEqualTo(expected.approximateDataSize());
         assertThat(tree.memoryBytes()).isEqualTo(expected.memoryBytes());
         assertThat(tree.ephemeralCount()).isEqualTo(expected.ephemeralCount());
-        assertThat(tree.ephemerals()).isEqualTo(expected.ephemerals());
+        assertThat(tree.indexes().ephemerals()).isEqualTo(expected.indexes().ephemerals());
         assertThat(tree.containers()).isEqualTo(expected.containers());
         assertThat(tree.ttls()).isEqualTo(expected.ttls());
         assertThat(tree.sessions()).isEqualTo(expected.sessions());

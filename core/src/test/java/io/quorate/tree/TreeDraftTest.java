@@ -136,7 +136,7 @@ class TreeDraftTest {
         Pair superseded = apply(initial, create("/a"));
         Pair newest = apply(superseded, create("/b"));
         for (Pair pair : List.of(superseded, newest)) {
-            assertThatThrownBy(pair.drafted()::znodeCursor)
+            assertThatThrownBy(pair.drafted()::znodeViews)
                     .isInstanceOf(Invariant.ViolationException.class)
                     .hasMessageContaining("must be sealed");
             History.assertSameTree(pair.drafted().seal(), pair.copied());

@@ -41,8 +41,7 @@ public record EncodedZnode(
 
     public static EncodedZnode of(ZnodeImage image) {
         JuteWriter out = new JuteWriter();
-        out.writeString(image.path());
-        out.writeBuffer(image.data());
+        image.writePathAndData(out);
         out.writeLong(SnapshotFormat.NO_ACL_INDEX);
         StoredStatCodec.write(image.stat(), out);
         return at(0, out.toByteArray(), image.acl());

@@ -26,10 +26,8 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
     private enum Stage {
         HEADER,
         SESSIONS,
-        ACL_TABLE,
         ACLS,
         ZNODES,
-        TRAILER,
         DONE
     }
 
@@ -47,7 +45,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
     private final Iterator<Map.Entry<SessionId, Integer>> sessions;
     private final Map<List<Acl>, Long> aclIndexes = new LinkedHashMap<>();
     private Iterator<Map.Entry<List<Acl>, Long>> acls = Collections.emptyIterator();
-    private ZnodeCursor znodes = ZnodeCursor.of(Collections.emptyIterator());
+    private Iterator<? extends ZnodeView> znodes = Collections.emptyIterator();
     private Stage stage = Stage.HEADER;
     private int sessionsWritten;
     /// The position in the current chunk up to which the checksum is computed.
@@ -109,10 +107,8 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         switch (stage) {
             case HEADER -> writeHeader();
             case SESSIONS -> writeSession();
-            case ACL_TABLE -> writeAclCount();
             case ACLS -> writeAcl();
             case ZNODES -> writeZnode();
-            case TRAILER -> writeTrailer();
             case DONE -> throw Invariant.violation("nothing is written after the end of a snapshot");
         }
     }
@@ -140,13 +136,13 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
                 "the snapshot declares %s sessions but contains %s",
                 source.sessionCount(),
                 sessionsWritten);
-        stage = Stage.ACL_TABLE;
+        writeAclCount();
     }
 
     private void writeAclCount() {
-        ZnodeCursor firstPass = source.znodeCursor();
-        while (firstPass.advance()) {
-            List<Acl> acl = firstPass.acl();
+        Iterator<? extends ZnodeView> firstPass = source.znodeViews();
+        while (firstPass.hasNext()) {
+            List<Acl> acl = firstPass.next().acl();
             if (acl != null && !acl.equals(lastAcl)) {
                 aclIndexes.putIfAbsent(acl, SnapshotFormat.FIRST_ACL_INDEX + aclIndexes.size());
                 lastAcl = acl;
@@ -155,7 +151,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         lastAcl = null;
         out.writeInt(aclIndexes.size());
         acls = aclIndexes.entrySet().iterator();
-        znodes = source.znodeCursor();
+        znodes = source.znodeViews();
         stage = Stage.ACLS;
     }
 
@@ -170,12 +166,13 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
     }
 
     private void writeZnode() {
-        if (znodes.advance()) {
-            znodes.writePathAndData(out);
-            out.writeLong(aclIndex(znodes.acl()));
-            StoredStatCodec.write(znodes.stat(), out);
+        if (znodes.hasNext()) {
+            ZnodeView znode = znodes.next();
+            znode.writePathAndData(out);
+            out.writeLong(aclIndex(znode.acl()));
+            StoredStatCodec.write(znode.stat(), out);
         } else {
-            stage = Stage.TRAILER;
+            writeTrailer();
         }
     }
 

@@ -19,9 +19,9 @@ public interface SnapshotSource {
     /// Returns a new iterator over the znodes: the root first, parents before children.
     Iterator<ZnodeImage> znodes();
 
-    /// Returns a new cursor over the znodes, in the same order as {@link #znodes}.
-    default ZnodeCursor znodeCursor() {
-        return ZnodeCursor.of(znodes());
+    /// Like {@link #znodes}, but each element may be valid only until the iterator returns the next.
+    default Iterator<? extends ZnodeView> znodeViews() {
+        return znodes();
     }
 
     TxnDigest digest();

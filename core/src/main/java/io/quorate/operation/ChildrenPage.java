@@ -58,6 +58,6 @@ record ChildrenPage(String parent, @Nullable String after) {
             // watched.
             return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
-        return GetChildren.reply(request, znode.childNamesAfter(after, context.pageBytes()), znode);
+        return GetChildren.reply(request, znode.childNamesAfter(after, bytes(context.maxTxnBytes())), znode);
     }
 }

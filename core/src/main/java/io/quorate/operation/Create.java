@@ -54,7 +54,7 @@ final class Create {
         String path = mode.isSequential() ? requestedPath + sequence(counter) : requestedPath;
         ErrorCode error = validate(path, parent, caller, context);
         if (error == ErrorCode.OK) {
-            error = QuotaValidation.isMalformed(path, request.data())
+            error = ZooKeeperLimits.isMalformedQuota(path, request.data())
                     ? ErrorCode.BAD_ARGUMENTS
                     : QuotaCheck.checkCreate(path, request.data(), context);
         }
@@ -96,7 +96,7 @@ final class Create {
         if (!context.allows(parent, Acl.CREATE, caller)) {
             return ErrorCode.NO_AUTH;
         }
-        if (!ZnodePath.isValid(path) || QuotaValidation.isInvalidLimitsPath(path)) {
+        if (!ZnodePath.isValid(path) || ZooKeeperLimits.isInvalidLimitsPath(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
         if (path.equals(ZnodePath.ROOT) || context.tree().findForCreation(path) != null) {

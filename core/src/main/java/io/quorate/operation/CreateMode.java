@@ -27,13 +27,9 @@ public enum CreateMode {
         };
     }
 
-    /// Whether `op` accepts this mode.
+    /// Whether `op` accepts this mode: createTTL needs a TTL, and no other operation takes one.
     boolean isValidFor(OpCode op) {
-        return switch (this) {
-            case PERSISTENT, EPHEMERAL, PERSISTENT_SEQUENTIAL, EPHEMERAL_SEQUENTIAL -> op != OpCode.CREATE_TTL;
-            case CONTAINER -> op != OpCode.CREATE_TTL && op != OpCode.CREATE_IF_NOT_EXISTS;
-            case PERSISTENT_WITH_TTL, PERSISTENT_SEQUENTIAL_WITH_TTL -> op == OpCode.CREATE_TTL;
-        };
+        return hasTtl() == (op == OpCode.CREATE_TTL);
     }
 
     boolean isEphemeral() {

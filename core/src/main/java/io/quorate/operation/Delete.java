@@ -4,16 +4,15 @@ import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.ZnodePath;
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
+import org.jspecify.annotations.Nullable;
 
 /// delete. The permission comes from the parent's ACL, and is checked before the existence of the znode.
 final class Delete {
     private Delete() {}
 
-    static Txn prepare(Request.Delete request, Caller caller, WriteContext context) {
-        String path = request.path();
+    static Txn prepare(@Nullable String path, int version, Caller caller, WriteContext context) {
         if (path == null) {
             return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
         }
@@ -31,7 +30,7 @@ final class Delete {
         if (znode == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        if (!Operations.versionMatches(request.version(), znode.version())) {
+        if (!Operations.versionMatches(version, znode.version())) {
             return new Txn.Failed(ErrorCode.BAD_VERSION);
         }
         return znode.childCount() > 0 ? new Txn.Failed(ErrorCode.NOT_EMPTY) : new Txn.Delete(OpCode.DELETE, path);

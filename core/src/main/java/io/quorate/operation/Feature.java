@@ -1,8 +1,5 @@
 package io.quorate.operation;
 
-import java.util.EnumSet;
-import java.util.Set;
-
 /// The optional features that ClickHouse Keeper clients detect, with their bit numbers in
 /// `/keeper/feature_flags`.
 enum Feature {
@@ -35,23 +32,16 @@ enum Feature {
         this.worksWithAnyLeader = worksWithAnyLeader;
     }
 
+    /// Returns the advertised features as a bit set, with the most significant bit of each byte first.
+    ///
     /// @param leaderHasExtensions whether the leader supports the extension operations
     /// @param extendedTypes whether TTL znodes are enabled
-    static Set<Feature> advertised(boolean leaderHasExtensions, boolean extendedTypes) {
-        Set<Feature> advertised = EnumSet.noneOf(Feature.class);
+    static byte[] flags(boolean leaderHasExtensions, boolean extendedTypes) {
+        byte[] flags = new byte[HIGHEST_NUMBER / Byte.SIZE + 1];
         for (Feature feature : values()) {
             if ((feature.worksWithAnyLeader || leaderHasExtensions) && (extendedTypes || feature != CREATE_WITH_TTL)) {
-                advertised.add(feature);
+                flags[feature.number / Byte.SIZE] |= (byte) (1 << (Byte.SIZE - 1 - feature.number % Byte.SIZE));
             }
-        }
-        return advertised;
-    }
-
-    /// Encodes `features` as a bit set, with the most significant bit of each byte first.
-    static byte[] flags(Set<Feature> features) {
-        byte[] flags = new byte[HIGHEST_NUMBER / Byte.SIZE + 1];
-        for (Feature feature : features) {
-            flags[feature.number / Byte.SIZE] |= (byte) (1 << (Byte.SIZE - 1 - feature.number % Byte.SIZE));
         }
         return flags;
     }

@@ -9,7 +9,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.Znode;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The virtual znodes below `/keeper` that tell a ClickHouse Keeper client which operations it may use. Each
@@ -30,9 +29,6 @@ public final class FeatureNodes {
     /// No virtual znodes.
     public static final FeatureNodes NONE = new FeatureNodes(null);
 
-    /// All features enabled, with the default request size.
-    public static final FeatureNodes ALL = of(true, true, ReadSettings.USUAL_REQUEST_BYTES);
-
     private final @Nullable Tree virtualTree;
 
     private FeatureNodes(@Nullable Tree virtualTree) {
@@ -44,16 +40,16 @@ public final class FeatureNodes {
     /// @param extendedTypes whether TTL znodes are enabled
     /// @param requestBytes the maximum size of a client request
     public static FeatureNodes of(boolean leaderHasExtensions, boolean extendedTypes, int requestBytes) {
-        return new FeatureNodes(tree(Feature.advertised(leaderHasExtensions, extendedTypes), requestBytes));
+        return new FeatureNodes(tree(Feature.flags(leaderHasExtensions, extendedTypes), requestBytes));
     }
 
-    private static Tree tree(Set<Feature> features, int requestBytes) {
+    private static Tree tree(byte[] featureFlags, int requestBytes) {
         byte[] empty = {};
         return new TreeBuilder()
                 .addReadOnly("", empty, StoredStat.ZERO)
                 .addReadOnly(KEEPER_PATH, empty, KEEPER_STAT)
                 .addReadOnly(KEEPER_PATH + "/api_version", API_VERSION, StoredStat.ZERO)
-                .addReadOnly(KEEPER_PATH + "/feature_flags", Feature.flags(features), StoredStat.ZERO)
+                .addReadOnly(KEEPER_PATH + "/feature_flags", featureFlags, StoredStat.ZERO)
                 .addReadOnly(
                         KEEPER_PATH + "/max_request_size",
                         String.valueOf(requestBytes).getBytes(US_ASCII),

@@ -2,6 +2,7 @@ package io.quorate.operation;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
+import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
@@ -69,28 +70,14 @@ final class Multi {
         return List.copyOf(txns);
     }
 
+    /// A null path makes the whole multi invalid, even if an earlier operation fails.
     private static boolean areValidMembers(List<Request> operations) {
         for (Request operation : operations) {
-            if (!isValidMember(operation)) {
+            if (!ClientCodec.isValidMember(OpCode.MULTI, operation)) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static boolean isValidMember(Request operation) {
-        // A null path makes the whole multi invalid, even if an earlier operation fails.
-        return switch (operation) {
-            case Request.Create create -> create.path() != null;
-            case Request.Delete delete -> delete.path() != null;
-            case Request.SetData setData -> setData.path() != null;
-            case Request.Check check -> check.path() != null;
-            case Request.CheckNotExists check -> check.path() != null;
-            case Request.CheckStat check -> check.path() != null;
-            case Request.TryRemove remove -> remove.path() != null;
-            case Request.RemoveRecursive remove -> remove.path() != null;
-            default -> false;
-        };
     }
 
     private static Txn prepareMember(Request operation, Caller caller, WriteContext context) {
@@ -101,10 +88,8 @@ final class Multi {
             case Request.Check check -> Check.prepare(check, caller, context);
             case Request.CheckNotExists check -> Conditions.prepare(check, caller, context);
             case Request.CheckStat check -> Conditions.prepare(check, caller, context);
-            case Request.TryRemove remove -> TryRemove.prepare(remove, caller, context);
             case Request.Create create
-            when create.op() == OpCode.CREATE_IF_NOT_EXISTS -> CreateIfNotExists.prepare(create, caller, context);
-            case Request.Create create -> Create.prepare(Create.forMulti(create), caller, context);
+            when create.op() != OpCode.CREATE_IF_NOT_EXISTS -> Create.prepare(Create.forMulti(create), caller, context);
             default -> Operations.prepareOne(operation, caller, context);
         };
     }
@@ -112,24 +97,18 @@ final class Multi {
     static Response reply(Request request, TxnResult result) {
         List<Request> operations = request instanceof Request.Multi multi ? multi.operations() : List.of();
         List<Response.Result> results = new ArrayList<>(operations.size());
-        boolean extended = false;
-        for (Request operation : operations) {
-            extended |= operation.op().isExtension();
-        }
-        if (extended && addExtendedResults(operations, result.parts(), results)) {
-            return new Response.Multi(List.copyOf(results));
-        }
-        results.clear();
-        for (TxnResult part : result.parts()) {
-            results.add(memberResult(part));
+        if (!addResults(operations, result.parts(), results)) {
+            results.clear();
+            for (TxnResult part : result.parts()) {
+                results.add(memberResult(part));
+            }
         }
         return new Response.Multi(List.copyOf(results));
     }
 
     /// Adds one result per operation to `results`. Returns false if `parts` does not match `operations`, which
     /// can happen if a client reuses an xid.
-    private static boolean addExtendedResults(
-            List<Request> operations, List<TxnResult> parts, List<Response.Result> results) {
+    private static boolean addResults(List<Request> operations, List<TxnResult> parts, List<Response.Result> results) {
         Iterator<TxnResult> remaining = parts.iterator();
         for (Request operation : operations) {
             TxnResult part = remaining.hasNext() ? remaining.next() : null;

@@ -2,6 +2,7 @@ package io.quorate.operation;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
+import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ResponseSize;
@@ -42,13 +43,10 @@ final class MultiRead {
     }
 
     private static boolean isValidMember(Request operation, Caller caller) {
-        return switch (operation) {
-            case Request.Watchable(OpCode op, String path, boolean ignored) ->
-                path != null && (caller.knowsFeatures() || op == OpCode.GET_DATA || op == OpCode.GET_CHILDREN);
-            case Request.FilteredList list -> list.path() != null && caller.knowsFeatures();
-            case Request.ListRecursive list -> list.path() != null && caller.knowsFeatures();
-            default -> false;
-        };
+        return ClientCodec.isValidMember(OpCode.MULTI_READ, operation)
+                && (caller.knowsFeatures()
+                        || operation.op() == OpCode.GET_DATA
+                        || operation.op() == OpCode.GET_CHILDREN);
     }
 
     private static Request member(Request operation, Caller caller) {

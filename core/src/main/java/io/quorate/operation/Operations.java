@@ -21,7 +21,7 @@ public final class Operations {
     /// A txn that would be too large for some server to read, such as a multi with long ACLs, fails with
     /// MARSHALLING_ERROR.
     public static Txn prepare(Request request, Caller caller, WriteContext context) {
-        Txn txn = ZooKeeperLimits.rejectIfHarmful(prepareOne(request, caller, context), context);
+        Txn txn = ZooKeeperLimits.rejectIfHarmful(NoOp.standalone(prepareOne(request, caller, context)), context);
         return context.fitsSizeLimit(txn) ? txn : new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
     }
 
@@ -32,12 +32,11 @@ public final class Operations {
         return switch (request) {
             case Request.SetData setData -> SetData.prepare(setData, caller, context);
             case Request.Create create
-            when create.op() == OpCode.CREATE_IF_NOT_EXISTS ->
-                NoOp.standalone(CreateIfNotExists.prepare(create, caller, context));
+            when create.op() == OpCode.CREATE_IF_NOT_EXISTS -> CreateIfNotExists.prepare(create, caller, context);
             case Request.Create create -> Create.prepare(create, caller, context);
-            case Request.TryRemove remove -> NoOp.standalone(TryRemove.prepare(remove, caller, context));
+            case Request.TryRemove remove -> TryRemove.prepare(remove, caller, context);
             case Request.RemoveRecursive remove -> RemoveRecursive.prepare(remove, caller, context);
-            case Request.Delete delete -> Delete.prepare(delete, caller, context);
+            case Request.Delete delete -> Delete.prepare(delete.path(), delete.version(), caller, context);
             case Request.SetAcl setAcl -> SetAcl.prepare(setAcl, caller, context);
             case Request.Multi multi -> Multi.prepare(multi, caller, context);
             case Request.CreateSession(int timeoutMillis) -> new Txn.CreateSession(timeoutMillis);

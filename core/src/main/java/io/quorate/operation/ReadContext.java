@@ -39,10 +39,6 @@ public record ReadContext(
                 ReadSettings.DEFAULT);
     }
 
-    int pageBytes() {
-        return ChildrenPage.bytes(maxTxnBytes);
-    }
-
     /// Returns the real or virtual znode at `path`, or null. As in ZooKeeper, an empty path means the root.
     @Nullable
     Znode find(String path) {

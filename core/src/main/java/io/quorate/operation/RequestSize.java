@@ -59,15 +59,15 @@ public final class RequestSize {
                 };
     }
 
-    static long upperBound(@Nullable String text) {
+    private static long upperBound(@Nullable String text) {
         return text == null ? 0 : (long) text.length() * MAX_BYTES_PER_CHAR;
     }
 
-    static long upperBound(byte @Nullable [] data) {
+    private static long upperBound(byte @Nullable [] data) {
         return data == null ? 0 : data.length;
     }
 
-    static long upperBound(@Nullable List<? extends @Nullable Acl> acl) {
+    private static long upperBound(@Nullable List<? extends @Nullable Acl> acl) {
         long bytes = 0;
         if (acl != null) {
             for (Acl entry : acl) {

@@ -25,7 +25,7 @@ final class SetData {
         if (!context.allows(znode, Acl.WRITE, caller)) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
-        if (QuotaValidation.isMalformed(path, request.data())) {
+        if (ZooKeeperLimits.isMalformedQuota(path, request.data())) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         ErrorCode quota = QuotaCheck.checkSetData(path, znode.dataLength(), request.data(), context);

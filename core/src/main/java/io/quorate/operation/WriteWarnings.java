@@ -13,9 +13,4 @@ public interface WriteWarnings {
     ///
     /// @param message describes the write and why it is harmful
     default void rejectedForZooKeeper(String message) {}
-
-    /// Returns an instance that discards all warnings.
-    static WriteWarnings none() {
-        return ignored -> {};
-    }
 }

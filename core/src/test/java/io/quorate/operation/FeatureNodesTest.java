@@ -28,7 +28,7 @@ class FeatureNodesTest {
 
     @BeforeEach
     void extensionsAreEnabled() {
-        service.features = FeatureNodes.ALL;
+        service.features = FeatureNodes.of(true, true, ReadSettings.USUAL_REQUEST_BYTES);
         service.settings = new WriteSettings(false, false, true);
     }
 

@@ -13,7 +13,6 @@ import io.quorate.operation.Caller;
 import io.quorate.operation.Operations;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteSettings;
-import io.quorate.operation.WriteWarnings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
@@ -51,7 +50,7 @@ class ExtensionTxnsTest {
                             DEFAULT_MAX_TXN_BYTES,
                             false,
                             WriteSettings.DEFAULT,
-                            WriteWarnings.none()));
+                            _ -> {}));
             TxnHeader header = new TxnHeader(SESSION, i, ours.zxid().next(), i);
             ProcessTxnResult theirs = apache.apply(new History.Step(header, txn));
             Applied applied = ours.apply(header, txn);

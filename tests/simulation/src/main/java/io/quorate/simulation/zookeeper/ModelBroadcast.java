@@ -12,7 +12,6 @@ import io.quorate.operation.Caller;
 import io.quorate.operation.Operations;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteSettings;
-import io.quorate.operation.WriteWarnings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -161,7 +160,7 @@ final class ModelBroadcast {
                 WriteContext.DEFAULT_MAX_TXN_BYTES,
                 true,
                 writes,
-                WriteWarnings.none());
+                _ -> {});
         return Operations.prepare(request, new Caller(session, 0, "", identities), preparation);
     }
 

@@ -15,7 +15,6 @@ import io.quorate.operation.ReadContext;
 import io.quorate.operation.ReadSettings;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteSettings;
-import io.quorate.operation.WriteWarnings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
@@ -40,6 +39,7 @@ final class Comparison {
     private static final RecentChanges NO_HISTORY = new RecentChanges(0, Zxid.ZERO);
 
     private static final WriteSettings WRITES = new WriteSettings(true, true, true);
+    private static final FeatureNodes FEATURES = FeatureNodes.of(true, true, ReadSettings.USUAL_REQUEST_BYTES);
 
     private final RandomGenerator random;
     private final RandomRequests randomRequests;
@@ -95,8 +95,7 @@ final class Comparison {
         Txn txn = Operations.prepare(
                 request,
                 caller,
-                new WriteContext(
-                        tree, timeMillis, SETTINGS, DEFAULT_MAX_TXN_BYTES, false, WRITES, WriteWarnings.none()));
+                new WriteContext(tree, timeMillis, SETTINGS, DEFAULT_MAX_TXN_BYTES, false, WRITES, _ -> {}));
         TxnHeader header = new TxnHeader(requester.session(), 1, next, timeMillis);
 
         ExpectedWrite verdict = reference.expectedWrite(request, requester, reference.last());
@@ -169,13 +168,7 @@ final class Comparison {
                 request,
                 caller,
                 new ReadContext(
-                        at,
-                        watches,
-                        NO_HISTORY,
-                        SETTINGS,
-                        FeatureNodes.ALL,
-                        DEFAULT_MAX_TXN_BYTES,
-                        ReadSettings.DEFAULT));
+                        at, watches, NO_HISTORY, SETTINGS, FEATURES, DEFAULT_MAX_TXN_BYTES, ReadSettings.DEFAULT));
         io.quorate.simulation.reference.ExpectedReply due = reference.read(request, requester, at.zxid());
         assertThat(due.matches(answer.error(), answer.response()))
                 .as(() -> DebugText.of(List.of(request, requester, answer.response(), due)))

@@ -48,10 +48,7 @@ public final class LocalSessions {
     ///
     /// @return its original timeout
     public int upgrade(SessionId session) {
-        Integer timeoutMillis = timeouts.get(session);
-        if (timeoutMillis == null) {
-            throw Invariant.violation("session %s is not local", session);
-        }
+        int timeoutMillis = Invariant.requireNonNull(timeouts.get(session), "session %s is not local", session);
         remove(session);
         return timeoutMillis;
     }

@@ -166,9 +166,4 @@ public final class SessionTracker {
         buckets.forEach((millis, bucket) -> expiries.put(millis, List.copyOf(bucket)));
         return expiries;
     }
-
-    /// The number of tracked sessions, including closing ones.
-    public int size() {
-        return sessions.size();
-    }
 }

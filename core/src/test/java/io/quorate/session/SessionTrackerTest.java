@@ -117,7 +117,6 @@ class SessionTrackerTest {
 
         tracker.remove(A);
         assertThat(tracker.isTracked(A)).isFalse();
-        assertThat(tracker.size()).isZero();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.recipe;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ public final class Contender extends Recipe<Boolean> {
     private @Nullable Removal removal;
 
     Contender(Link link, LockSpec lock, boolean waits) {
-        super(link);
+        super(link, lock.path());
         this.lock = lock;
         this.waits = waits;
         this.parents = new MissingParents(this, !lock.visibleToKazoo(), this::fail);
@@ -100,17 +101,12 @@ public final class Contender extends Recipe<Boolean> {
         var unused = leave();
     }
 
-    @Override
-    String path() {
-        return lock.path();
-    }
-
     String znode() {
         return child(own.getFirst());
     }
 
     private String child(String name) {
-        return lock.path() + "/" + name;
+        return path + "/" + name;
     }
 
     @Override
@@ -127,7 +123,7 @@ public final class Contender extends Recipe<Boolean> {
         } else if (blocker != null) {
             watchBlocker(blocker);
         } else if (!isFirst) {
-            send(Requests.getChildren(lock.path()), this::onQueue);
+            send(Requests.getChildren(path), this::onQueue);
         } else if (token == 0) {
             send(Requests.exists(znode()), this::onOwnZnode);
         } else if (!link.clock.allowsLease(link.now())) {
@@ -143,20 +139,20 @@ public final class Contender extends Recipe<Boolean> {
         Request create = create("-" + lock.kind().curatorMark);
         uncertain = true;
         send(lock.visibleToKazoo() ? Requests.multi(create, create(lock.kind().kazooMark())) : create, reply -> {
-            if (reply.body() instanceof Response.Created(String path, Stat stat)) {
-                own = List.of(path.substring(path.lastIndexOf('/') + 1));
+            if (reply.body() instanceof Response.Created(String created, Stat stat)) {
+                own = List.of(ZnodePath.name(created));
                 token = stat.czxid();
                 uncertain = false;
             } else if (!reply.isOk() && !reply.isTemporary()) {
                 uncertain = false;
                 if (reply.is(ErrorCode.NO_NODE)) {
-                    parents.add(lock.path());
+                    parents.add(path);
                 } else {
                     fail(reply);
                 }
             }
         });
-        send(Requests.getChildren(lock.path()), this::onQueue);
+        send(Requests.getChildren(path), this::onQueue);
     }
 
     private Request create(String mark) {
@@ -165,7 +161,7 @@ public final class Contender extends Recipe<Boolean> {
     }
 
     private void search() {
-        readAfterEarlierWrites(Requests.getChildren(lock.path()), reply -> {
+        readAfterEarlierWrites(Requests.getChildren(path), reply -> {
             if (Requests.children(reply) != null) {
                 uncertain = false;
             }
@@ -190,7 +186,7 @@ public final class Contender extends Recipe<Boolean> {
             // From here on, servers give out equal or negative numbers.
             fail(new RecipeFailure(
                     ErrorCode.BAD_ARGUMENTS.code(),
-                    lock.path(),
+                    path,
                     "its sequence numbers are used up; delete this znode when it has no children"));
             return;
         }
@@ -203,14 +199,14 @@ public final class Contender extends Recipe<Boolean> {
         }
     }
 
-    private void watchBlocker(String path) {
+    private void watchBlocker(String znode) {
         if (watchesBlocker) {
             return;
         }
-        send(Requests.getDataAndWatch(path), reply -> {
-            if (reply.isOk() && path.equals(blocker)) {
+        send(Requests.getDataAndWatch(znode), reply -> {
+            if (reply.isOk() && znode.equals(blocker)) {
                 watchesBlocker = true;
-                link.route(path, this);
+                link.route(znode, this);
                 return;
             }
             forgetBlocker();
@@ -304,7 +300,7 @@ public final class Contender extends Recipe<Boolean> {
 
     private void fail(Reply reply) {
         if (!reply.isTemporary()) {
-            fail(new RecipeFailure(reply.code(), lock.path(), null));
+            fail(new RecipeFailure(reply.code(), path, null));
         }
     }
 
@@ -328,7 +324,7 @@ public final class Contender extends Recipe<Boolean> {
     }
 
     private Removal removeZnodes() {
-        Removal started = new Removal(link, lock.path(), own, uncertain ? id : null);
+        Removal started = new Removal(link, path, own, uncertain ? id : null);
         started.begin();
         return started;
     }

@@ -25,17 +25,15 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
 
     private final Contender holder;
     private final Kind kind;
-    private final String path;
     private final byte[] data;
 
     /// The writes that were sent and may have been carried out.
     private int attempts;
 
     GuardedRequest(Contender holder, Kind kind, String path, byte[] data) {
-        super(holder.link);
+        super(holder.link, path);
         this.holder = holder;
         this.kind = kind;
-        this.path = path;
         this.data = data;
     }
 
@@ -52,11 +50,6 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
     public void cancel() {
         holder.guarded.remove(this);
         finish();
-    }
-
-    @Override
-    String path() {
-        return path;
     }
 
     @Override

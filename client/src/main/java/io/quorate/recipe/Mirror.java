@@ -35,7 +35,6 @@ public final class Mirror<T> extends Recipe<Void> {
 
     private static final long MAX_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final String path;
     private final boolean bridgesOutages;
     private final Listener<T> listener;
 
@@ -67,8 +66,7 @@ public final class Mirror<T> extends Recipe<Void> {
     /// @param bridgesOutages whether an empty list is withheld for one session timeout after a reconnect. An outage
     ///     that has disconnected this client may have ended the sessions of all children, which then come back.
     Mirror(Link link, String path, boolean bridgesOutages, Listener<T> listener) {
-        super(link);
-        this.path = path;
+        super(link, path);
         this.bridgesOutages = bridgesOutages;
         this.listener = listener;
         this.bridgeUntilNanos = link.now();
@@ -96,11 +94,6 @@ public final class Mirror<T> extends Recipe<Void> {
     /// Whether changes are known, and wait for the next round.
     public boolean awaitsNextRound() {
         return awaitsNextRound;
-    }
-
-    @Override
-    String path() {
-        return path;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.recipe;
 
 import io.quorate.model.ErrorCode;
+import io.quorate.model.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ final class MissingParents {
             if (reply.isOk() || reply.is(ErrorCode.NODE_EXISTS)) {
                 missing.pop();
             } else if (reply.is(ErrorCode.NO_NODE)) {
-                missing.push(Requests.parent(path));
+                missing.push(ZnodePath.parent(path));
             } else if (!reply.isTemporary()) {
                 missing.clear();
                 onFailure.accept(new RecipeFailure(reply.code(), path, null));

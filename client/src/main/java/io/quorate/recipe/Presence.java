@@ -3,6 +3,7 @@ package io.quorate.recipe;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.Arrays;
@@ -27,7 +28,6 @@ public final class Presence extends Recipe<Void> {
         NOTHING
     }
 
-    private final String path;
     private final byte[] data;
     private final MissingParents parents = new MissingParents(this, true, this::onFailure);
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
@@ -48,8 +48,7 @@ public final class Presence extends Recipe<Void> {
     private boolean hasCaller = true;
 
     Presence(Link link, String path, byte[] data) {
-        super(link);
-        this.path = path;
+        super(link, path);
         this.data = data;
     }
 
@@ -100,11 +99,6 @@ public final class Presence extends Recipe<Void> {
     }
 
     @Override
-    String path() {
-        return path;
-    }
-
-    @Override
     void advance() {
         if (!parents.isEmpty() && !leaving) {
             parents.createNext();
@@ -133,7 +127,7 @@ public final class Presence extends Recipe<Void> {
             if (reply.isOk()) {
                 result.complete(null);
             } else if (reply.is(ErrorCode.NO_NODE)) {
-                parents.add(Requests.parent(path));
+                parents.add(ZnodePath.parent(path));
             } else if (!reply.is(ErrorCode.NODE_EXISTS) && !reply.isTemporary()) {
                 onFailure(new RecipeFailure(reply.code(), path, null));
             }

@@ -14,6 +14,10 @@ public abstract class Recipe<T> {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     final Link link;
+
+    /// The znode that this recipe is about.
+    final String path;
+
     final CompletableFuture<T> result = new CompletableFuture<>();
 
     private int inFlight;
@@ -21,8 +25,9 @@ public abstract class Recipe<T> {
     private boolean paused;
     private boolean finished;
 
-    Recipe(Link link) {
+    Recipe(Link link, String path) {
         this.link = link;
+        this.path = path;
     }
 
     /// Fails with a {@link RecipeFailure}.
@@ -38,8 +43,6 @@ public abstract class Recipe<T> {
     /// Called when there is a connection and no request of this recipe is in flight.
     abstract void advance();
 
-    abstract String path();
-
     /// Changes of the state may have been missed.
     void onConnected() {}
 
@@ -52,7 +55,7 @@ public abstract class Recipe<T> {
 
     /// The recipes are closed; no more requests are sent.
     void onClosed() {
-        result.completeExceptionally(new RecipeFailure(RecipeFailure.CLOSED, path(), null));
+        result.completeExceptionally(new RecipeFailure(RecipeFailure.CLOSED, path, null));
         finish();
     }
 
@@ -91,7 +94,7 @@ public abstract class Recipe<T> {
     /// Reads after a write whose reply was lost: the server of a new connection may not have applied it yet. If the
     /// barrier fails, nothing is read, and the next step follows.
     final void readAfterEarlierWrites(Request read, Consumer<Reply> onReply) {
-        send(Requests.emptyWrite(path()), barrier -> {
+        send(Requests.emptyWrite(path), barrier -> {
             if (!barrier.isTemporary()) {
                 send(read, onReply);
             }

@@ -3,6 +3,7 @@ package io.quorate.recipe;
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.SessionId;
+import io.quorate.model.ZnodePath;
 import java.util.List;
 
 /// All recipes of one client: starts them, and passes them what happens to the session.
@@ -94,7 +95,7 @@ public final class Recipes {
             recipe.onEvent(type, path);
             recipe.step();
         }
-        for (Recipe<?> recipe : link.routedTo(Requests.parent(path))) {
+        for (Recipe<?> recipe : link.routedTo(ZnodePath.parent(path))) {
             if (recipe instanceof Mirror<?> mirror) {
                 mirror.onEvent(type, path);
                 mirror.step();

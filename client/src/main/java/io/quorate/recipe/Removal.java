@@ -8,15 +8,13 @@ import org.jspecify.annotations.Nullable;
 /// Deletes the znodes of a contender, however many connections and sessions that takes. The result is there when
 /// they are deleted, or when the first attempt has failed.
 final class Removal extends Recipe<Void> {
-    private final String path;
     private List<String> names;
 
     /// The prefix of znodes that may exist, or null if `names` is complete.
     private @Nullable String uncertainId;
 
     Removal(Link link, String path, List<String> names, @Nullable String uncertainId) {
-        super(link);
-        this.path = path;
+        super(link, path);
         this.names = new ArrayList<>(names);
         this.uncertainId = uncertainId;
     }
@@ -29,11 +27,6 @@ final class Removal extends Recipe<Void> {
         }
         start();
         onContactChanged();
-    }
-
-    @Override
-    String path() {
-        return path;
     }
 
     @Override

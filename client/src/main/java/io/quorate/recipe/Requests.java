@@ -84,8 +84,4 @@ final class Requests {
         }
         return reply.is(ErrorCode.NO_NODE) ? List.of() : null;
     }
-
-    static String parent(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
-    }
 }

@@ -9,13 +9,11 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,79 +23,42 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Methods with a path throw an `IllegalArgumentException` that names the broken rule if the path is invalid.
 public final class Client implements AutoCloseable {
-    /// How long {@link #close} waits for the reply; without it the session expires by itself.
-    private static final long CLOSE_TIMEOUT_MILLIS = 5000;
-
     /// A version argument that matches any version.
     public static final int ANY_VERSION = -1;
 
-    private final ClientSettings settings;
-    private final Chroot chroot;
-    private final CallQueue calls;
-    private final WatchTable watches;
-    private final EventDispatcher events;
     private final Session session;
+    private final EventDispatcher events;
+    private final Chroot chroot;
 
-    private Client(ClientSettings settings, @Nullable Dialer dialer, EventDispatcher events) {
-        this.settings = settings;
-        this.chroot = settings.servers().chroot();
-        this.calls = new CallQueue();
-        this.watches = new WatchTable();
+    private Client(Session session, EventDispatcher events, Chroot chroot) {
+        this.session = session;
         this.events = events;
-        this.session = new Session(settings, dialer, calls, watches, events);
-    }
-
-    private Client(Client whole, Chroot chroot) {
-        this.settings = whole.settings;
         this.chroot = chroot;
-        this.calls = whole.calls;
-        this.watches = whole.watches;
-        this.events = whole.events;
-        this.session = whole.session;
     }
 
     /// Starts to connect and returns immediately; calls wait for the connection.
     ///
     /// @param listener receives the events of watches and of the connection, in order, on a thread of its own
     public static Client open(ClientSettings settings, Consumer<WatchEvent> listener) {
-        return new Client(settings, null, new EventDispatcher(listener)).started();
+        return start(settings, null, listener);
     }
 
     /// Like the other `open`, but `dialer` opens the connections.
     public static Client open(ClientSettings settings, Dialer dialer, Consumer<WatchEvent> listener) {
-        return new Client(settings, dialer, new EventDispatcher(listener)).started();
+        return start(settings, dialer, listener);
     }
 
-    /// The listener runs on the thread that reads, and must not block.
-    static Client openInline(ClientSettings settings, Consumer<WatchEvent> listener) {
-        return new Client(settings, null, EventDispatcher.inline(listener)).started();
-    }
-
-    Session session() {
-        return session;
-    }
-
-    /// Sends a request as it is, without a timeout.
-    void send(Request request, BiConsumer<@Nullable Response, @Nullable Throwable> onReply) {
-        Call call = Call.of(request, request.path());
-        // Before the call is queued, so that the handler runs on the thread that reads.
-        var unused = call.answer().whenComplete(onReply);
-        calls.add(call);
-    }
-
-    /// Keeps the watches of a path from being restored on the next connection.
-    void forgetWatches(String path) {
-        var unused = watches.remove(WatchKind.ANY, path);
-    }
-
-    private Client started() {
+    private static Client start(ClientSettings settings, @Nullable Dialer dialer, Consumer<WatchEvent> listener) {
+        Chroot chroot = settings.servers().chroot();
+        EventDispatcher events = new EventDispatcher(chroot, listener);
+        Session session = new Session(settings, dialer, events);
         session.start();
-        return this;
+        return new Client(session, events, chroot);
     }
 
     /// The same session without the chroot, for system znodes below `/zookeeper`.
     public Client unrooted() {
-        return new Client(this, Chroot.NONE);
+        return new Client(session, events, Chroot.NONE);
     }
 
     public Chroot chroot() {
@@ -131,13 +92,13 @@ public final class Client implements AutoCloseable {
 
     /// The servers that have failed since the last connection, with the reason for each. Empty if none has.
     public String unanswered() {
-        return session.unanswered();
+        return session.servers.unanswered();
     }
 
     /// Whether the last attempt on every server failed with "connection refused" or an unknown host. False
     /// while connected.
     public boolean allServersDown() {
-        return session.allServersDown();
+        return session.servers.allDown();
     }
 
     /// Waits until the listener has processed all events so far. The listener itself must not call this.
@@ -290,7 +251,7 @@ public final class Client implements AutoCloseable {
             if (!forgets) {
                 throw new CompletionException(cause(failure));
             }
-            for (WatchEvent.Type gone : watches.remove(kind, outward)) {
+            for (WatchEvent.Type gone : session.watches.remove(kind, outward)) {
                 events.add(new WatchEvent(WatchEvent.State.SYNC_CONNECTED, gone, path, WatchEvent.NO_ZXID));
             }
             return path;
@@ -312,19 +273,7 @@ public final class Client implements AutoCloseable {
     /// Closes the session, which deletes its ephemerals. Waits up to five seconds for the server.
     @Override
     public void close() {
-        session.closing();
-        if (session.state().isConnected()) {
-            Call goodbye = Call.of(new Request.Bare(OpCode.CLOSE_SESSION), null);
-            calls.add(goodbye);
-            try {
-                goodbye.answer().get(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException ignored) {
-                Thread.currentThread().interrupt();
-            } catch (ExecutionException | TimeoutException | CancellationException ignored) {
-                // The session expires after its timeout.
-            }
-        }
-        session.end(ConnectionState.CLOSED, Failure.SESSION_EXPIRED, "the client is closed");
+        session.close();
     }
 
     private String outward(String path) {
@@ -334,13 +283,15 @@ public final class Client implements AutoCloseable {
 
     private <T extends Response> CompletableFuture<T> call(Request request, @Nullable String path, Class<T> type) {
         Call call = Call.of(request, path);
-        calls.add(call);
+        session.calls.add(call);
         // The timeout is not set on the call's own future, as the call must keep its place in the order of replies.
         return call.answer()
-                .orTimeout(settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(session.settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> {
                     if (failure != null) {
-                        throw new CompletionException(described(cause(failure), path));
+                        Throwable cause = cause(failure);
+                        throw new CompletionException(
+                                cause instanceof TimeoutException ? session.timedOut(path) : cause);
                     }
                     if (!type.isInstance(response)) {
                         throw new CompletionException(
@@ -348,15 +299,6 @@ public final class Client implements AutoCloseable {
                     }
                     return type.cast(response);
                 });
-    }
-
-    private Throwable described(Throwable failure, @Nullable String path) {
-        if (!(failure instanceof TimeoutException)) {
-            return failure;
-        }
-        String tried = session.unanswered();
-        String detail = "no answer within " + settings.requestTimeoutMillis() + " ms";
-        return RequestException.of(Failure.REQUEST_TIMEOUT, path, tried.isEmpty() ? detail : detail + "; " + tried);
     }
 
     private static <T> CompletableFuture<Void> done(CompletableFuture<T> call) {

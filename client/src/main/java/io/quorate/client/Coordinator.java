@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.model.Acl;
+import io.quorate.protocol.client.Request;
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.Recipes;
 import java.time.Duration;
@@ -82,13 +83,13 @@ public final class Coordinator implements AutoCloseable {
     /// The id of the current session, for logs and for the faults of the test kit. It is 0 while a new session is
     /// being opened.
     public long sessionId() {
-        Client client = calls.runner.client();
-        return client.state().isFinal() ? 0 : client.sessionId().value();
+        Session session = calls.runner.session();
+        return session.state().isFinal() ? 0 : session.id().value();
     }
 
     /// The timeout that the servers have granted.
     public Duration sessionTimeout() {
-        return Duration.ofMillis(calls.runner.client().sessionTimeoutMillis());
+        return Duration.ofMillis(calls.runner.session().timeoutMillis());
     }
 
     /// Ends the session, and with it all leases, registrations and views. Leases that are still open are lost: their
@@ -101,7 +102,7 @@ public final class Coordinator implements AutoCloseable {
         calls.runner.stop();
         calls.callbacks.close(calls.runner.call(Recipes::marginNanos));
         interrupted |= Thread.interrupted();
-        calls.runner.client().close();
+        calls.runner.session().close();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -109,7 +110,7 @@ public final class Coordinator implements AutoCloseable {
 
     /// The settings of a coordinator. Not thread-safe.
     public static final class Builder {
-        private final List<RecipeRunner.Credentials> credentials = new ArrayList<>();
+        private final List<Request.Auth> credentials = new ArrayList<>();
         private ClientSettings settings;
         private List<Acl> acl = Acl.OPEN;
         private long connectTimeoutMillis;
@@ -135,7 +136,7 @@ public final class Coordinator implements AutoCloseable {
 
         /// Adds an identity to each session, such as `user:password` in the scheme `digest`.
         public Builder auth(String scheme, byte[] secret) {
-            credentials.add(new RecipeRunner.Credentials(Objects.requireNonNull(scheme, "scheme"), secret.clone()));
+            credentials.add(new Request.Auth(0, Objects.requireNonNull(scheme, "scheme"), secret.clone()));
             return this;
         }
 

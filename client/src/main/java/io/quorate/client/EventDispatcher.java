@@ -1,72 +1,72 @@
 package io.quorate.client;
 
+import io.quorate.protocol.client.ServerMessage;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /// Passes events to the listener, in order, on a thread of its own, so that the listener can make calls and wait
-/// for them.
-final class EventDispatcher {
+/// for them. The thread ends after the event of a final state.
+final class EventDispatcher implements Session.Listener {
     /// A listener that is this far behind blocks the thread that reads replies.
     private static final int MAX_QUEUED_EVENTS = 65_536;
 
-    private sealed interface Item {
-        record Event(WatchEvent event) implements Item {}
-
-        record Mark(CountDownLatch reached) implements Item {}
-
-        record End() implements Item {}
-    }
-
-    private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(MAX_QUEUED_EVENTS);
+    private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>(MAX_QUEUED_EVENTS);
+    private final Chroot chroot;
     private final Consumer<WatchEvent> listener;
-    private final boolean inline;
     private volatile boolean ended;
 
-    EventDispatcher(Consumer<WatchEvent> listener) {
-        this(listener, false);
+    EventDispatcher(Chroot chroot, Consumer<WatchEvent> listener) {
+        this.chroot = chroot;
+        this.listener = listener;
         Thread.ofPlatform().daemon().name("client-events").start(this::run);
     }
 
-    private EventDispatcher(Consumer<WatchEvent> listener, boolean inline) {
-        this.listener = listener;
-        this.inline = inline;
-    }
-
-    /// For a listener that never blocks. It runs on the thread that reads, so events and replies keep their order.
-    static EventDispatcher inline(Consumer<WatchEvent> listener) {
-        return new EventDispatcher(listener, true);
-    }
-
-    void add(WatchEvent event) {
-        if (inline) {
-            listener.accept(event);
-        } else {
-            put(new Item.Event(event));
+    @Override
+    public void onStateChanged(ConnectionState state) {
+        add(WatchEvent.of(state));
+        if (state.isFinal()) {
+            put(() -> ended = true);
         }
     }
 
-    /// Ends the thread after all events so far.
-    void end() {
-        put(new Item.End());
+    @Override
+    public void onNotification(ServerMessage.Notification event) {
+        WatchEvent.Type type = switch (event.type()) {
+            case CREATED -> WatchEvent.Type.NODE_CREATED;
+            case DELETED -> WatchEvent.Type.NODE_DELETED;
+            case DATA_CHANGED -> WatchEvent.Type.NODE_DATA_CHANGED;
+            case CHILDREN_CHANGED -> WatchEvent.Type.NODE_CHILDREN_CHANGED;
+        };
+        String path = chroot.inward(event.path());
+        add(new WatchEvent(
+                WatchEvent.State.SYNC_CONNECTED, type, path, event.zxid().value()));
+    }
+
+    void add(WatchEvent event) {
+        put(() -> {
+            if (!ended) {
+                listener.accept(event);
+            }
+        });
     }
 
     /// Waits until the listener has processed all events so far. The listener itself must not call this.
     void drain() throws InterruptedException {
         CountDownLatch reached = new CountDownLatch(1);
-        queue.put(new Item.Mark(reached));
-        // Check after adding the mark: the dispatcher thread sets this flag, then releases all marks.
+        queue.put(reached::countDown);
+        // Check after adding the task: the dispatcher thread sets this flag, then empties the queue.
         if (!ended) {
             reached.await();
         }
     }
 
-    private void put(Item item) {
+    private void put(Runnable task) {
         boolean interrupted = Thread.interrupted();
         while (true) {
             try {
-                queue.put(item);
+                queue.put(task);
                 break;
             } catch (InterruptedException ignored) {
                 interrupted = true;
@@ -78,30 +78,14 @@ final class EventDispatcher {
     }
 
     private void run() {
-        while (true) {
+        while (!ended || !queue.isEmpty()) {
             try {
-                switch (queue.take()) {
-                    case Item.Event(WatchEvent event) -> listener.accept(event);
-                    case Item.Mark(CountDownLatch reached) -> reached.countDown();
-                    case Item.End() -> {
-                        ended = true;
-                        releaseMarks();
-                        return;
-                    }
-                }
+                queue.take().run();
             } catch (InterruptedException ignored) {
                 // This thread is never interrupted on purpose, and no event may be lost.
             } catch (RuntimeException e) {
                 // An exception of the listener must not stop later events.
                 Thread.currentThread().getThreadGroup().uncaughtException(Thread.currentThread(), e);
-            }
-        }
-    }
-
-    private void releaseMarks() {
-        for (Item left = queue.poll(); left != null; left = queue.poll()) {
-            if (left instanceof Item.Mark(CountDownLatch reached)) {
-                reached.countDown();
             }
         }
     }

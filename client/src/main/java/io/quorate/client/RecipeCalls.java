@@ -43,10 +43,7 @@ final class RecipeCalls {
         try {
             return await(recipe, TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis));
         } catch (TimeoutException ignored) {
-            throw RequestException.of(
-                    Failure.REQUEST_TIMEOUT,
-                    chroot.inward(path),
-                    "no answer within " + requestTimeoutMillis + " ms" + unanswered());
+            throw runner.session().timedOut(chroot.inward(path));
         }
     }
 
@@ -79,20 +76,14 @@ final class RecipeCalls {
     /// For a lock that was not acquired in time.
     TimeoutException timedOut(String path, long millis) {
         String inward = chroot.inward(path);
-        TimeoutException timedOut =
-                new TimeoutException(inward + " was not acquired within " + millis + " ms" + unanswered());
-        Client client = runner.client();
-        if (!client.state().isConnected()) {
-            String tried = client.unanswered();
+        Session session = runner.session();
+        TimeoutException timedOut = new TimeoutException(
+                session.servers.withUnanswered(inward + " was not acquired within " + millis + " ms"));
+        if (!session.state().isConnected()) {
+            String tried = session.servers.unanswered();
             timedOut.initCause(RequestException.of(Failure.CONNECTION_LOSS, inward, tried.isEmpty() ? null : tried));
         }
         return timedOut;
-    }
-
-    /// Empty, or the unreachable servers as the end of a message.
-    private String unanswered() {
-        String tried = runner.client().unanswered();
-        return tried.isEmpty() ? "" : "; " + tried;
     }
 
     private RuntimeException translated(ExecutionException e) {

@@ -4,6 +4,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
 import io.quorate.recipe.Environment;
 import io.quorate.recipe.Recipes;
 import io.quorate.recipe.Reply;
@@ -23,37 +24,28 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the recipes of one coordinator on a real clock and real sessions. One lock orders the callers, the thread
 /// that reads replies, and the timer; nothing blocks while it is held.
-final class RecipeRunner implements Environment {
+final class RecipeRunner implements Environment, Session.Listener {
     /// Credentials that a server has rejected may be valid later, such as a renewed Kerberos ticket.
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    record Credentials(String scheme, byte[] secret) {}
 
     private final ReentrantLock lock = new ReentrantLock();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("coordinator-timer").factory());
     private final ClientSettings settings;
-    private final List<Credentials> credentials;
+    private final List<Request.Auth> credentials;
     private final Recipes recipes;
 
     // Guarded by the lock.
-    private @Nullable Client client;
+    private @Nullable Session session;
     private CompletableFuture<?> authenticated = CompletableFuture.completedFuture(null);
     private boolean closed;
 
-    RecipeRunner(ClientSettings wanted, List<Credentials> credentials, List<Acl> acl) {
-        ConnectString servers = wanted.servers();
-        // The recipes add the chroot themselves, so that they can create it.
-        this.settings = new ClientSettings(
-                new ConnectString(servers.servers(), Chroot.NONE, servers.service()),
-                wanted.sessionTimeoutMillis(),
-                wanted.requestTimeoutMillis(),
-                false,
-                wanted.maxFrameBytes(),
-                wanted.tls(),
-                wanted.sasl());
+    RecipeRunner(ClientSettings wanted, List<Request.Auth> credentials, List<Acl> acl) {
+        this.settings = wanted.withReadOnlyAllowed(false);
         this.credentials = List.copyOf(credentials);
-        this.recipes = new Recipes(this, servers.chroot().prefix(), acl, new SecureRandom().nextLong());
+        // The recipes add the chroot themselves, so that they can create it.
+        String chroot = wanted.servers().chroot().prefix();
+        this.recipes = new Recipes(this, chroot, acl, new SecureRandom().nextLong());
     }
 
     /// Opens the first session.
@@ -61,10 +53,11 @@ final class RecipeRunner implements Environment {
     /// @throws RequestException if there is none within the timeout
     void connect(long timeoutMillis) throws InterruptedException {
         long beginNanos = System.nanoTime();
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         run(this::openSession);
-        Client first = client();
+        Session first = session();
         CompletableFuture<?> firstAuthenticated = call(ignored -> authenticated);
-        ConnectionState state = first.awaitConnected(timeoutMillis);
+        ConnectionState state = first.awaitConnected(timeoutNanos);
         if (state == ConnectionState.AUTH_FAILED) {
             throw RequestException.of(Failure.AUTH_FAILED, null, "the server rejects the credentials");
         }
@@ -72,8 +65,7 @@ final class RecipeRunner implements Environment {
             throw noAnswer(first, timeoutMillis);
         }
         try {
-            long leftNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis) - (System.nanoTime() - beginNanos);
-            firstAuthenticated.get(leftNanos, TimeUnit.NANOSECONDS);
+            firstAuthenticated.get(timeoutNanos - (System.nanoTime() - beginNanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException ignored) {
             throw noAnswer(first, timeoutMillis);
         } catch (ExecutionException ignored) {
@@ -81,15 +73,15 @@ final class RecipeRunner implements Environment {
         }
     }
 
-    private static RequestException noAnswer(Client client, long timeoutMillis) {
-        String tried = client.unanswered();
+    private static RequestException noAnswer(Session session, long timeoutMillis) {
+        String tried = session.servers.unanswered();
         return RequestException.of(
                 Failure.CONNECTION_LOSS, null, tried.isEmpty() ? "no answer within " + timeoutMillis + " ms" : tried);
     }
 
-    /// The current session's client, or the last one's between two sessions.
-    Client client() {
-        return call(ignored -> Objects.requireNonNull(client));
+    /// The current session, or the last one between two sessions.
+    Session session() {
+        return call(ignored -> Objects.requireNonNull(session));
     }
 
     <T> T call(Function<Recipes, T> action) {
@@ -131,54 +123,43 @@ final class RecipeRunner implements Environment {
             Thread thread = Thread.currentThread();
             thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
             stop();
-            client().session().end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
+            session().end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
         }
     }
 
     private void openSession() {
-        Client opened = Client.openInline(settings, event -> react(() -> onEvent(event)));
-        client = opened;
-        authenticated = CompletableFuture.allOf(
-                credentials.stream().map(one -> authenticate(opened, one)).toArray(CompletableFuture<?>[]::new));
+        Session opened = new Session(settings, null, this);
+        session = opened;
+        opened.start();
+        // Without the request timeout, as the first connection may take longer.
+        List<Call> logins =
+                credentials.stream().map(auth -> Call.of(auth, null)).toList();
+        logins.forEach(opened.calls::add);
+        authenticated =
+                CompletableFuture.allOf(logins.stream().map(Call::answer).toArray(CompletableFuture<?>[]::new));
     }
 
-    /// Without the request timeout, as the first connection may take longer.
-    private static CompletableFuture<?> authenticate(Client client, Credentials credentials) {
-        CompletableFuture<Void> accepted = new CompletableFuture<>();
-        client.send(new Request.Auth(0, credentials.scheme(), credentials.secret()), (response, failure) -> {
-            if (failure == null) {
-                accepted.complete(null);
-            } else {
-                accepted.completeExceptionally(failure);
+    /// Runs on the thread that reads, so events and replies keep their order.
+    @Override
+    public void onNotification(ServerMessage.Notification event) {
+        if (event.type() != EventType.CHILDREN_CHANGED) {
+            react(() -> recipes.onEvent(event.type(), event.path()));
+        }
+    }
+
+    @Override
+    public void onStateChanged(ConnectionState state) {
+        react(() -> {
+            Session current = session();
+            switch (state) {
+                case CONNECTED -> recipes.onConnected(current.id(), current.timeoutMillis(), current.handshakeNanos());
+                case CONNECTING, CONNECTEDREADONLY -> recipes.onDisconnected();
+                case EXPIRED, AUTH_FAILED, CLOSED -> {
+                    recipes.onExpired();
+                    schedule(state == ConnectionState.EXPIRED ? 0 : PAUSE_AFTER_FAILURE_NANOS, this::openSession);
+                }
             }
         });
-        return accepted;
-    }
-
-    private void onEvent(WatchEvent event) {
-        String path = event.path();
-        if (path == null) {
-            onConnectionEvent(event.state());
-            return;
-        }
-        switch (event.type()) {
-            case NODE_CREATED -> recipes.onEvent(EventType.CREATED, path);
-            case NODE_DELETED -> recipes.onEvent(EventType.DELETED, path);
-            case NODE_DATA_CHANGED -> recipes.onEvent(EventType.DATA_CHANGED, path);
-            case NONE, NODE_CHILDREN_CHANGED, DATA_WATCH_REMOVED, CHILD_WATCH_REMOVED, PERSISTENT_WATCH_REMOVED -> {}
-        }
-    }
-
-    private void onConnectionEvent(WatchEvent.State state) {
-        Session session = client().session();
-        switch (state) {
-            case SYNC_CONNECTED -> recipes.onConnected(session.id(), session.timeoutMillis(), session.handshakeNanos());
-            case DISCONNECTED, CONNECTED_READ_ONLY -> recipes.onDisconnected();
-            case EXPIRED, AUTH_FAILED, CLOSED -> {
-                recipes.onExpired();
-                schedule(state == WatchEvent.State.EXPIRED ? 0 : PAUSE_AFTER_FAILURE_NANOS, this::openSession);
-            }
-        }
     }
 
     @Override
@@ -195,11 +176,14 @@ final class RecipeRunner implements Environment {
 
     @Override
     public void send(Request request, Consumer<Reply> onReply) {
-        Client current = Objects.requireNonNull(client);
-        current.send(request, (response, failure) -> {
+        Session current = Objects.requireNonNull(session);
+        Call call = Call.of(request, request.path());
+        // Before the call is queued, so that the handler runs on the thread that reads.
+        var unused = call.answer().whenComplete((response, failure) -> {
             Reply reply = response == null ? Reply.failed(code(failure)) : Reply.of(response);
             if (request.op() == OpCode.REMOVE_WATCHES) {
-                current.forgetWatches(Objects.requireNonNull(request.path()));
+                // Otherwise the next connection would restore them.
+                current.watches.remove(WatchKind.ANY, Objects.requireNonNull(request.path()));
             }
             if (lock.isHeldByCurrentThread()) {
                 // The client has rejected the request at once, and the recipe is still sending.
@@ -208,6 +192,7 @@ final class RecipeRunner implements Environment {
                 react(() -> onReply.accept(reply));
             }
         });
+        current.calls.add(call);
     }
 
     private static int code(@Nullable Throwable failure) {
@@ -219,6 +204,6 @@ final class RecipeRunner implements Environment {
 
     @Override
     public void reconnect() {
-        Objects.requireNonNull(client).session().reconnect();
+        Objects.requireNonNull(session).reconnect();
     }
 }

@@ -1,9 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
@@ -15,18 +12,16 @@ import io.quorate.protocol.client.ServerMessage;
 final class ReplyHandler {
     private final CallQueue calls;
     private final WatchTable watches;
-    private final EventDispatcher events;
-    private final Chroot chroot;
+    private final Session.Listener listener;
     private final Runnable refused;
 
     private long lastZxid;
 
     /// @param refused runs when a server rejects the credentials
-    ReplyHandler(CallQueue calls, WatchTable watches, EventDispatcher events, Chroot chroot, Runnable refused) {
+    ReplyHandler(CallQueue calls, WatchTable watches, Session.Listener listener, Runnable refused) {
         this.calls = calls;
         this.watches = watches;
-        this.events = events;
-        this.chroot = chroot;
+        this.listener = listener;
         this.refused = refused;
     }
 
@@ -39,28 +34,17 @@ final class ReplyHandler {
     void onFrame(byte[] frame) {
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(frame);
         switch (reply.xid()) {
-            case ClientCodec.NOTIFICATION_XID -> fired(reply.zxid(), reply.body());
+            case ClientCodec.NOTIFICATION_XID -> fired(ClientCodec.readNotification(reply.zxid(), reply.body()));
             case ClientCodec.PING_XID, CallQueue.SET_WATCHES_XID -> {}
             case ClientCodec.AUTH_XID -> authenticated(reply.errorCode());
             default -> answered(reply);
         }
     }
 
-    private void fired(Zxid zxid, JuteReader body) {
-        ServerMessage.Notification event = ClientCodec.readNotification(zxid, body);
+    private void fired(ServerMessage.Notification event) {
         if (watches.fire(event.type(), event.path())) {
-            String path = chroot.inward(event.path());
-            events.add(new WatchEvent(WatchEvent.State.SYNC_CONNECTED, type(event.type()), path, zxid.value()));
+            listener.onNotification(event);
         }
-    }
-
-    private static WatchEvent.Type type(EventType type) {
-        return switch (type) {
-            case CREATED -> WatchEvent.Type.NODE_CREATED;
-            case DELETED -> WatchEvent.Type.NODE_DELETED;
-            case DATA_CHANGED -> WatchEvent.Type.NODE_DATA_CHANGED;
-            case CHILDREN_CHANGED -> WatchEvent.Type.NODE_CHILDREN_CHANGED;
-        };
     }
 
     private void authenticated(int errorCode) {

@@ -5,6 +5,7 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Writes waiting calls to one connection in batches, and pings when it is idle. Ends with the connection.
@@ -19,7 +20,7 @@ final class RequestWriter implements Runnable {
     RequestWriter(FramedConnection connection, CallQueue calls, int sessionTimeoutMillis) {
         this.connection = connection;
         this.calls = calls;
-        this.pingNanos = CallQueue.nanos(pingMillis(sessionTimeoutMillis));
+        this.pingNanos = TimeUnit.MILLISECONDS.toNanos(pingMillis(sessionTimeoutMillis));
     }
 
     /// Early enough for a reply within the read timeout, and at least every ten seconds, so that firewalls do not

@@ -25,7 +25,7 @@ final class ServerSelector {
 
     private final @Nullable ServiceRefresh refresh;
 
-    /// Guarded by itself: the session's thread writes, other threads read.
+    /// Guarded by `this`: the session's thread writes, other threads read.
     private final Map<ServerAddress, Attempt> unanswered = new LinkedHashMap<>();
 
     private final AtomicReference<@Nullable ServerAddress> preferred = new AtomicReference<>();
@@ -63,15 +63,14 @@ final class ServerSelector {
             return better;
         }
         if (refresh != null) {
-            refresh();
+            update(refresh.servers(order));
         }
         ServerAddress server = order.get(next);
         next = (next + 1) % order.size();
         return server;
     }
 
-    private void refresh() {
-        List<ServerAddress> found = refresh == null ? order : refresh.servers(order);
+    private void update(List<ServerAddress> found) {
         if (!Set.copyOf(found).equals(Set.copyOf(order))) {
             order = shuffled(found);
             next = 0;
@@ -84,19 +83,15 @@ final class ServerSelector {
         preferred.set(server);
     }
 
-    void answered() {
+    synchronized void answered() {
         attempts = 0;
         rounds = 0;
-        synchronized (unanswered) {
-            unanswered.clear();
-        }
+        unanswered.clear();
     }
 
     /// @return whether every server has failed once more
-    boolean failed(ServerAddress server, String why, boolean down) {
-        synchronized (unanswered) {
-            unanswered.put(server, new Attempt(why, down));
-        }
+    synchronized boolean failed(ServerAddress server, String why, boolean down) {
+        unanswered.put(server, new Attempt(why, down));
         attempts++;
         if (attempts < order.size()) {
             return false;
@@ -113,17 +108,20 @@ final class ServerSelector {
                 millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
     }
 
-    boolean allDown() {
-        synchronized (unanswered) {
-            return order.stream().map(unanswered::get).allMatch(attempt -> attempt != null && attempt.down());
-        }
+    synchronized boolean allDown() {
+        return order.stream().map(unanswered::get).allMatch(attempt -> attempt != null && attempt.down());
     }
 
-    String unanswered() {
+    /// The servers that could not be reached, with the reason for each.
+    synchronized String unanswered() {
         StringJoiner tried = new StringJoiner(", ");
-        synchronized (unanswered) {
-            unanswered.forEach((server, attempt) -> tried.add(server + ": " + attempt.why()));
-        }
+        unanswered.forEach((server, attempt) -> tried.add(server + ": " + attempt.why()));
         return tried.toString();
+    }
+
+    /// Appends the servers that could not be reached, if there are any.
+    String withUnanswered(String message) {
+        String tried = unanswered();
+        return tried.isEmpty() ? message : message + "; " + tried;
     }
 }

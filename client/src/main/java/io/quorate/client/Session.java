@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
@@ -7,39 +8,60 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// One session with an ensemble. Its thread connects, reads replies, and reconnects until the session ends.
 final class Session {
+    /// Called in order, on the thread that reads replies or on the one that ends the session.
+    interface Listener {
+        void onStateChanged(ConnectionState state);
+
+        /// A watch has fired. The path is that of the servers, with the chroot.
+        void onNotification(ServerMessage.Notification notification);
+    }
+
+    /// How long {@link #close} waits for the reply; without it the session expires by itself.
+    private static final long CLOSE_TIMEOUT_MILLIS = 5000;
+
     /// The interval to check for the end of the writer, which ends soon after the connection was closed.
     private static final Duration MAX_WRITE = Duration.ofSeconds(1);
 
     /// If a connection lasted less than this, the client pauses before it reconnects.
     private static final long SHORT_NANOS = Duration.ofMillis(200).toNanos();
 
-    private final ClientSettings settings;
+    final CallQueue calls = new CallQueue();
+    final WatchTable watches = new WatchTable();
+    final ServerSelector servers;
+    final ClientSettings settings;
+
     private final @Nullable Dialer dialer;
-    private final ServerSelector servers;
-    private final CallQueue calls;
-    private final WatchTable watches;
-    private final EventDispatcher events;
+    private final Listener listener;
     private final ReplyHandler replies;
+
+    /// Released once the client must not reconnect any more.
+    private final CountDownLatch closing = new CountDownLatch(1);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    // Guarded by the lock.
-    private ConnectionState state = ConnectionState.CONNECTING;
-    private @Nullable FramedConnection connection;
-    private @Nullable ServerAddress server;
-    private boolean closing;
+    // Written under the lock.
+    private volatile ConnectionState state = ConnectionState.CONNECTING;
+    private volatile @Nullable FramedConnection connection;
+    private volatile @Nullable ServerAddress server;
 
     /// Whether the event for the current connection has been queued for the listener.
     private boolean announced;
@@ -52,22 +74,14 @@ final class Session {
     private long lastHeardNanos = System.nanoTime();
 
     /// @param dialer null for connections to the addresses of the servers
-    Session(
-            ClientSettings settings,
-            @Nullable Dialer dialer,
-            CallQueue calls,
-            WatchTable watches,
-            EventDispatcher events) {
+    Session(ClientSettings settings, @Nullable Dialer dialer, Listener listener) {
         this.settings = settings;
         this.dialer = dialer;
-        this.calls = calls;
-        this.watches = watches;
-        this.events = events;
+        this.listener = listener;
         this.servers = new ServerSelector(
                 settings.servers().servers(),
                 ServiceRefresh.of(settings.servers().service()));
-        this.replies =
-                new ReplyHandler(calls, watches, events, settings.servers().chroot(), this::refused);
+        this.replies = new ReplyHandler(calls, watches, listener, this::refused);
         this.timeoutMillis = settings.sessionTimeoutMillis();
     }
 
@@ -91,22 +105,12 @@ final class Session {
     }
 
     ConnectionState state() {
-        lock.lock();
-        try {
-            return state;
-        } finally {
-            lock.unlock();
-        }
+        return state;
     }
 
     @Nullable
     ServerAddress server() {
-        lock.lock();
-        try {
-            return server;
-        } finally {
-            lock.unlock();
-        }
+        return server;
     }
 
     /// Waits until the client is connected, or never will be.
@@ -125,37 +129,36 @@ final class Session {
         }
     }
 
-    /// The servers that could not be reached, with the reason for each.
-    String unanswered() {
-        return servers.unanswered();
-    }
-
-    boolean allServersDown() {
-        return servers.allDown();
+    /// For a request that has no result after the request timeout.
+    RequestException timedOut(@Nullable String path) {
+        String detail = "no answer within " + settings.requestTimeoutMillis() + " ms";
+        return RequestException.of(Failure.REQUEST_TIMEOUT, path, servers.withUnanswered(detail));
     }
 
     /// Leaves the current server for the next one. Does not block.
     void reconnect() {
-        lock.lock();
-        try {
-            if (connection != null) {
-                // Closing a TLS connection waits for a blocked write.
-                Thread.ofPlatform().daemon().name("client-reconnect").start(connection::close);
-            }
-        } finally {
-            lock.unlock();
+        FramedConnection open = connection;
+        if (open != null) {
+            // Closing a TLS connection waits for a blocked write.
+            Thread.ofPlatform().daemon().name("client-reconnect").start(open::close);
         }
     }
 
-    /// From now on the client does not reconnect.
-    void closing() {
-        lock.lock();
-        try {
-            closing = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    /// Closes the session on the server, if there is a connection, and then locally.
+    void close() {
+        closing.countDown();
+        if (state.isConnected()) {
+            Call goodbye = Call.of(new Request.Bare(OpCode.CLOSE_SESSION), null);
+            calls.add(goodbye);
+            try {
+                goodbye.answer().get(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException ignored) {
+                Thread.currentThread().interrupt();
+            } catch (ExecutionException | TimeoutException | CancellationException ignored) {
+                // The session expires after its timeout.
+            }
         }
+        closed();
     }
 
     /// Ends the session locally. On the server it expires after its timeout, unless it was closed there before.
@@ -166,6 +169,7 @@ final class Session {
             if (state.isFinal()) {
                 return;
             }
+            closing.countDown();
             state = last;
             open = connection;
             changed.signalAll();
@@ -176,8 +180,11 @@ final class Session {
         if (open != null) {
             open.close();
         }
-        events.add(WatchEvent.of(last));
-        events.end();
+        listener.onStateChanged(last);
+    }
+
+    private void closed() {
+        end(ConnectionState.CLOSED, Failure.SESSION_EXPIRED, "the client is closed");
     }
 
     /// Final, as in ZooKeeper: the same credentials would be rejected again.
@@ -187,7 +194,10 @@ final class Session {
 
     private void run() {
         try {
-            connectAndRun();
+            while (isOpen()) {
+                connectAndRun(servers.next());
+            }
+            closed();
         } catch (RuntimeException e) {
             // A bug in this client. Fail all calls, as no thread reads their replies any more.
             end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
@@ -195,31 +205,19 @@ final class Session {
         }
     }
 
-    private void connectAndRun() {
-        while (isOpen()) {
-            ServerAddress next = servers.next();
-            try (FramedConnection opened = FramedConnection.open(next, connectTimeoutMillis(), settings, dialer)) {
-                if (handshake(opened, next)) {
-                    servers.answered();
-                    runConnection(opened, next);
-                }
-            } catch (IOException | MalformedException e) {
-                failed(next, e);
+    private void connectAndRun(ServerAddress next) {
+        try (FramedConnection opened = FramedConnection.open(next, connectTimeoutMillis(), settings, dialer)) {
+            if (handshake(opened, next)) {
+                servers.answered();
+                runConnection(opened, next);
             }
+        } catch (IOException | MalformedException e) {
+            failed(next, e);
         }
     }
 
     private boolean isOpen() {
-        lock.lock();
-        try {
-            if (!state.isFinal() && !closing) {
-                return true;
-            }
-        } finally {
-            lock.unlock();
-        }
-        end(ConnectionState.CLOSED, Failure.SESSION_EXPIRED, "the client is closed");
-        return false;
+        return closing.getCount() > 0;
     }
 
     private int connectTimeoutMillis() {
@@ -228,18 +226,12 @@ final class Session {
 
     /// @return whether the session continues over this connection
     private boolean handshake(FramedConnection opened, ServerAddress with) throws IOException {
+        Zxid lastZxid = new Zxid(replies.lastZxid());
+        var request = new ConnectRequest(
+                0, lastZxid, settings.sessionTimeoutMillis(), id, password, true, settings.readOnlyAllowed());
         JuteWriter out = new JuteWriter();
         int begin = out.beginBuffer();
-        ClientCodec.writeConnectRequest(
-                new ConnectRequest(
-                        0,
-                        new Zxid(replies.lastZxid()),
-                        settings.sessionTimeoutMillis(),
-                        id,
-                        password,
-                        true,
-                        settings.readOnlyAllowed()),
-                out);
+        ClientCodec.writeConnectRequest(request, out);
         out.endBuffer(begin);
         handshakeNanos = System.nanoTime();
         opened.send(out);
@@ -278,7 +270,7 @@ final class Session {
             lock.unlock();
         }
         // In this order, so that the listener receives the event of the connection before all others.
-        events.add(WatchEvent.of(now));
+        listener.onStateChanged(now);
         lock.lock();
         try {
             announced = true;
@@ -300,7 +292,7 @@ final class Session {
                 .daemon()
                 .name("client-search")
                 .unstarted(new ReadWriteServerSearch(with, servers, settings, dialer, opened));
-        if (state() == ConnectionState.CONNECTEDREADONLY) {
+        if (state == ConnectionState.CONNECTEDREADONLY) {
             search.start();
         }
         String why;
@@ -341,7 +333,7 @@ final class Session {
         try {
             connection = null;
             announced = false;
-            goesOn = !closing && !state.isFinal();
+            goesOn = isOpen();
             if (goesOn) {
                 state = ConnectionState.CONNECTING;
             }
@@ -349,7 +341,7 @@ final class Session {
             lock.unlock();
         }
         if (goesOn) {
-            events.add(WatchEvent.of(ConnectionState.CONNECTING));
+            listener.onStateChanged(ConnectionState.CONNECTING);
         }
         calls.disconnected(why);
     }
@@ -358,7 +350,7 @@ final class Session {
     private void failed(ServerAddress at, Exception cause) {
         boolean known = !id.equals(SessionId.NONE);
         // A third more than the timeout: by then the ensemble has expired the session.
-        long leftNanos = lastHeardNanos + CallQueue.nanos(timeoutMillis) / 3 * 4 - System.nanoTime();
+        long leftNanos = lastHeardNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3 * 4 - System.nanoTime();
         if (known && leftNanos <= 0) {
             end(ConnectionState.EXPIRED, Failure.SESSION_EXPIRED, "no server for " + timeoutMillis / 3 * 4 + " ms");
             return;
@@ -371,16 +363,10 @@ final class Session {
     }
 
     private void pause(long nanos) {
-        lock.lock();
         try {
-            long left = nanos;
-            while (!closing && !state.isFinal() && left > 0) {
-                left = changed.awaitNanos(left);
-            }
+            boolean unused = closing.await(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException ignored) {
             // This thread is never interrupted on purpose, and a shorter pause does no harm.
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -20,18 +20,6 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
         DISCARD
     }
 
-    interface Receiver {
-        Input nextInput();
-
-        /// @throws MalformedException to close the channel
-        void onFrame(byte[] frame);
-
-        void onFourLetterWord(String word);
-
-        /// Called once, whichever side has closed the channel.
-        void onClosed();
-    }
-
     /// The channel is closed if the client leaves more bytes than this unread.
     private static final long MAX_UNREAD_BYTES = 64 << 20;
 
@@ -39,7 +27,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientSocket socket;
-    private final Receiver receiver;
+    private final ClientConnection connection;
     private final int maxFrameBytes;
     private final Timeline timeline;
     private final Faults faults;
@@ -50,10 +38,10 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
     private boolean lastReplyQueued;
 
     /// Reads nothing until {@link #resume} is called.
-    ClientChannel(ClientSocket socket, Receiver receiver, int maxFrameBytes, Environment environment)
+    ClientChannel(ClientSocket socket, ClientConnection connection, int maxFrameBytes, Environment environment)
             throws IOException {
         this.socket = socket;
-        this.receiver = receiver;
+        this.connection = connection;
         this.maxFrameBytes = maxFrameBytes;
         timeline = environment.timeline();
         faults = environment.faults();
@@ -83,7 +71,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
         }
     }
 
-    /// Reads and writes as far as the faults and the receiver now allow.
+    /// Reads and writes as far as the faults and the connection now allow.
     void resume() {
         scheduleWrite();
         updateInterestOps();
@@ -91,7 +79,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
 
     private void updateInterestOps() {
         if (key.isValid()) {
-            boolean reads = receiver.nextInput() == Input.DISCARD || acceptsFrames();
+            boolean reads = connection.nextInput() == Input.DISCARD || acceptsFrames();
             int operations =
                     (reads ? SelectionKey.OP_READ : 0) | (socket.unwrittenBytes() == 0 ? 0 : SelectionKey.OP_WRITE);
             key.interestOps(faults.isCut() ? 0 : operations);
@@ -102,7 +90,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
     void close() {
         if (socket.isOpen()) {
             socket.close();
-            receiver.onClosed();
+            connection.onClosed();
         }
     }
 
@@ -111,7 +99,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
     private void read() throws IOException {
         if (!socket.read()) {
             close();
-        } else if (receiver.nextInput() == Input.DISCARD) {
+        } else if (connection.nextInput() == Input.DISCARD) {
             socket.in().limit(0);
         } else {
             handleInput();
@@ -119,7 +107,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
     }
 
     boolean acceptsFrames() {
-        Input next = receiver.nextInput();
+        Input next = connection.nextInput();
         return (next == Input.FRAME || next == Input.FRAME_OR_WORD) && socket.isOpen() && socket.unwrittenBytes() == 0;
     }
 
@@ -137,10 +125,10 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
             return false;
         }
         int length = in.getInt(in.position());
-        if (receiver.nextInput() == Input.FRAME_OR_WORD && TestServerStats.isFourLetterWord(length)) {
+        if (connection.nextInput() == Input.FRAME_OR_WORD && TestServerStats.isFourLetterWord(length)) {
             byte[] letters = new byte[Integer.BYTES];
             in.get(letters);
-            receiver.onFourLetterWord(new String(letters, StandardCharsets.US_ASCII));
+            connection.onFourLetterWord(new String(letters, StandardCharsets.US_ASCII));
             return false;
         }
         if (length < 0 || length > maxFrameBytes) {
@@ -153,7 +141,7 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
         byte[] frame = new byte[in.getInt()];
         in.get(frame);
         try {
-            receiver.onFrame(frame);
+            connection.onFrame(frame);
         } catch (MalformedException ignored) {
             close();
         }

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// The session stays alive as long as the connection is open and not cut, even if the client gets no CPU time to
 /// send pings: this class sends pings to the server on the client's behalf.
-final class ClientConnection implements ClientChannel.Receiver {
+final class ClientConnection {
     private enum Phase {
         /// Waiting for the connect request.
         AWAITING_REQUEST,
@@ -182,8 +182,8 @@ final class ClientConnection implements ClientChannel.Receiver {
         }
     }
 
-    @Override
-    public void onClosed() {
+    /// Called once, whichever side has closed the channel.
+    void onClosed() {
         boolean handshakeForwarded = phase != Phase.AWAITING_REQUEST;
         phase = Phase.CLOSING;
         requests.discard();
@@ -196,8 +196,7 @@ final class ClientConnection implements ClientChannel.Receiver {
 
     // ---- requests
 
-    @Override
-    public ClientChannel.Input nextInput() {
+    ClientChannel.Input nextInput() {
         if (gate.isShut()) {
             return ClientChannel.Input.FRAME;
         }
@@ -213,8 +212,7 @@ final class ClientConnection implements ClientChannel.Receiver {
         return outstanding < MAX_OUTSTANDING && (bytesSinceReply < MAX_HELD_BYTES || !server.isHolding());
     }
 
-    @Override
-    public void onFourLetterWord(String word) {
+    void onFourLetterWord(String word) {
         String answer = TestServerStats.answer(server, word);
         if (answer == null) {
             drop();
@@ -224,8 +222,8 @@ final class ClientConnection implements ClientChannel.Receiver {
         closeAfterReplies();
     }
 
-    @Override
-    public void onFrame(byte[] frame) {
+    /// @throws io.quorate.protocol.MalformedException to close the channel
+    void onFrame(byte[] frame) {
         if (phase == Phase.AWAITING_REQUEST && !gate.isShut()) {
             onConnectRequest(ClientCodec.readConnectRequest(frame));
         } else {

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,8 +84,9 @@ final class ClientPort {
         return limit > 0 && connections.size() >= limit;
     }
 
-    Collection<ClientConnection> connections() {
-        return connections.values();
+    /// Returns a copy, as a connection that closes removes itself.
+    List<ClientConnection> connections() {
+        return List.copyOf(connections.values());
     }
 
     /// Returns null if the session is not connected to this server.
@@ -139,23 +139,9 @@ final class ClientPort {
         connections.remove(id);
     }
 
-    void onCut() {
-        connections.values().forEach(ClientConnection::onCut);
-    }
-
-    void isolate(SessionId session, Isolation how) {
-        List.copyOf(connections.values()).stream()
-                .filter(connection -> connection.isFor(session))
-                .forEach(connection -> connection.isolate(how));
-    }
-
-    void onHealed() {
-        List.copyOf(connections.values()).forEach(ClientConnection::onHealed);
-    }
-
     /// Closes all connections and refuses new ones. The ports stay reserved.
     void close() {
-        List.copyOf(connections.values()).forEach(ClientConnection::drop);
+        connections().forEach(ClientConnection::drop);
         try {
             for (ReservedPort port : ports) {
                 port.stopListening();

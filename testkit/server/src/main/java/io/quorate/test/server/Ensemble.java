@@ -137,7 +137,7 @@ final class Ensemble implements AutoCloseable {
     /// Blocks all traffic between clients and servers. The connections stay open.
     void cut() {
         faults.cut();
-        servers.forEach(server -> server.clients().onCut());
+        sessions.connections().forEach(ClientConnection::onCut);
     }
 
     /// Removes all faults and partitions, and unfreezes the clock. Returns when the ensemble has settled.

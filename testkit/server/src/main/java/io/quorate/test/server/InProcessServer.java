@@ -217,7 +217,7 @@ final class InProcessServer {
 
     void onHealed() {
         diskQueue.flush();
-        clients.onHealed();
+        clients.connections().forEach(ClientConnection::onHealed);
     }
 
     /// Schedules a task, which is skipped if the server is killed before it is due.

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps the snapshot, the txn log and the epochs in memory.
 final class MemoryDisk implements ServerDisk {
@@ -44,10 +43,7 @@ final class MemoryDisk implements ServerDisk {
     @Override
     public void execute(List<Effect.StorageCommand> commands, Consumer<Event> done) {
         for (Effect.StorageCommand order : commands) {
-            Event answer = execute(order);
-            if (answer != null) {
-                done.accept(answer);
-            }
+            execute(order, done);
         }
     }
 
@@ -56,43 +52,34 @@ final class MemoryDisk implements ServerDisk {
         // There is nothing to release, and the data must survive a restart.
     }
 
-    /// Returns the completion event, or null if the command has none.
-    private @Nullable Event execute(Effect.StorageCommand order) {
-        return switch (order) {
+    private void execute(Effect.StorageCommand order, Consumer<Event> done) {
+        switch (order) {
             case Effect.Append(LoggedTxn txn) -> {
                 log.add(txn);
-                yield new Event.LogFlushed(txn.zxid());
+                done.accept(new Event.LogFlushed(txn.zxid()));
             }
             case Effect.SaveEpochs(long accepted, long current) -> {
                 acceptedEpoch = accepted;
                 currentEpoch = current;
-                yield new Event.EpochsSaved(accepted, current);
+                done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations ignored ->
                 throw Invariant.violation("%s is handled by the server, not by its disk", order);
-            case Effect.SaveRoster(Roster saved) -> {
-                roster = saved;
-                yield null;
+            case Effect.SaveRoster(Roster saved) -> roster = saved;
+            case Effect.SaveRejoin(Rejoin saved) -> rejoin = saved;
+            case Effect.KeepLostWrites ignored -> {
+                // No operator could read the files.
             }
-            case Effect.SaveRejoin(Rejoin saved) -> {
-                rejoin = saved;
-                yield null;
-            }
-            // No operator could read the files.
-            case Effect.KeepLostWrites ignored -> null;
-            case Effect.SavePeerTxnLimits(var bytes) -> {
-                peerTxnLimits = bytes;
-                yield null;
-            }
-            case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
-            case Effect.InstallSnapshot(Tree tree) -> install(tree);
-            case Effect.ReplaceState(Tree tree) -> install(tree);
+            case Effect.SavePeerTxnLimits(var bytes) -> peerTxnLimits = bytes;
+            case Effect.TruncateLog(Zxid zxid) -> done.accept(truncate(zxid));
+            case Effect.InstallSnapshot(Tree tree) -> done.accept(install(tree));
+            case Effect.ReplaceState(Tree tree) -> done.accept(install(tree));
             case Effect.TakeSnapshot(Tree tree) -> {
                 snapshot = tree;
                 log.removeIf(txn -> txn.zxid().isAtMost(tree.zxid()));
-                yield new Event.SnapshotTaken(tree.zxid());
+                done.accept(new Event.SnapshotTaken(tree.zxid()));
             }
-        };
+        }
     }
 
     private Event install(Tree tree) {

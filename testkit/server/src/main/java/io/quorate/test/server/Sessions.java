@@ -17,6 +17,11 @@ record Sessions(List<InProcessServer> servers, Faults faults) {
                 .orElse(null);
     }
 
+    /// Returns the connections of all servers, with or without a session.
+    Stream<ClientConnection> connections() {
+        return servers.stream().flatMap(server -> server.clients().connections().stream());
+    }
+
     private Stream<ClientConnection> connections(SessionId session) {
         return servers.stream()
                 .flatMap(server -> Stream.ofNullable(server.clients().connection(session)));
@@ -58,7 +63,7 @@ record Sessions(List<InProcessServer> servers, Faults faults) {
     /// Cuts off the client of a session until the faults are healed. Replaces an earlier isolation.
     void isolate(SessionId session, Isolation how) {
         faults.isolate(session, new Faults.Isolated(how, timeoutMillis(session)));
-        servers.forEach(server -> server.clients().isolate(session, how));
+        connections().filter(connection -> connection.isFor(session)).forEach(connection -> connection.isolate(how));
     }
 
     private int timeoutMillis(SessionId session) {

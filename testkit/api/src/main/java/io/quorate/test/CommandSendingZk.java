@@ -1,186 +1,78 @@
 package io.quorate.test;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Translates calls into the text commands of `quorate test-server`, for servers in this or in a child process.
-final class CommandSendingZk implements Zk {
+///
+/// Each method of {@link Zk} is the command of the same name: `cutOff(7)` sends `cut-off 7`.
+final class CommandSendingZk implements InvocationHandler {
     private final UnaryOperator<String> commands;
     private final Runnable onClose;
 
     /// Cached, so that it is still available after `close`.
     private final String connectString;
 
-    CommandSendingZk(UnaryOperator<String> commands, Runnable onClose) {
+    private CommandSendingZk(UnaryOperator<String> commands, Runnable onClose) {
         this.commands = commands;
         this.onClose = onClose;
         connectString = commands.apply("connect-string");
     }
 
-    private String send(String command) {
-        return commands.apply(command);
-    }
-
-    /// A time that overflows is sent as the largest one, which the command rejects.
-    private static String argument(Duration time) {
-        return TimeUnit.NANOSECONDS.convert(time) + "ns";
+    static Zk of(UnaryOperator<String> commands, Runnable onClose) {
+        var handler = new CommandSendingZk(commands, onClose);
+        return (Zk) Proxy.newProxyInstance(Zk.class.getClassLoader(), new Class<?>[] {Zk.class}, handler);
     }
 
     @Override
-    public String connectString() {
-        return connectString;
+    @SuppressWarnings("ReferenceEquality") // equals would call this method again
+    public @Nullable Object invoke(Object zk, Method method, Object @Nullable [] given) {
+        Object[] arguments = given == null ? new Object[0] : given;
+        switch (method.getName()) {
+            case "equals":
+                return zk == arguments[0];
+            case "hashCode":
+                return System.identityHashCode(zk);
+            case "toString":
+                return "Zk[" + connectString + "]";
+            case "close":
+                onClose.run();
+                return null;
+            default:
+                String command = command(method, arguments);
+                return command.equals("connect-string") ? connectString : result(method, commands.apply(command));
+        }
     }
 
-    @Override
-    public String connectString(int server) {
-        return send("connect-string " + server);
+    private static String command(Method method, Object[] arguments) {
+        var words = new StringJoiner(" ");
+        words.add(method.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
+        for (Object argument : arguments) {
+            if (argument instanceof Duration) {
+                // A time that overflows is sent as the largest one, which the command rejects.
+                words.add(TimeUnit.NANOSECONDS.convert((Duration) argument) + "ns");
+            } else if (argument instanceof int[]) {
+                Arrays.stream((int[]) argument).forEach(server -> words.add(String.valueOf(server)));
+            } else {
+                words.add(argument.toString());
+            }
+        }
+        return words.toString();
     }
 
-    @Override
-    public String secureConnectString() {
-        return send("secure-connect-string");
-    }
-
-    @Override
-    public int serverOf(long sessionId) {
-        return Integer.parseInt(send("server-of " + sessionId));
-    }
-
-    @Override
-    public int leader() {
-        return Integer.parseInt(send("leader"));
-    }
-
-    @Override
-    public int follower() {
-        return Integer.parseInt(send("follower"));
-    }
-
-    @Override
-    public long seed() {
-        return Long.parseLong(send("seed"));
-    }
-
-    @Override
-    public void expire(long sessionId) {
-        send("expire " + sessionId);
-    }
-
-    @Override
-    public void drop(long sessionId) {
-        send("drop " + sessionId);
-    }
-
-    @Override
-    public void cutOff(long sessionId) {
-        send("cut-off " + sessionId);
-    }
-
-    @Override
-    public void blackHole(long sessionId) {
-        send("black-hole " + sessionId);
-    }
-
-    @Override
-    public void cutOffUnnoticed(long sessionId) {
-        send("cut-off-unnoticed " + sessionId);
-    }
-
-    @Override
-    public void delay(Duration delay) {
-        send("delay " + argument(delay));
-    }
-
-    @Override
-    public void lose(double probability) {
-        send("lose " + probability);
-    }
-
-    @Override
-    public void loseRequests(double probability) {
-        send("lose-requests " + probability);
-    }
-
-    @Override
-    public void loseNextWriteReply() {
-        send("lose-next-write-reply");
-    }
-
-    @Override
-    public void reorder(Duration maxDelay) {
-        send("reorder " + argument(maxDelay));
-    }
-
-    @Override
-    public void slowDisk(Duration flushTime) {
-        send("slow-disk " + argument(flushTime));
-    }
-
-    @Override
-    public void cut() {
-        send("cut");
-    }
-
-    @Override
-    public void heal() {
-        send("heal");
-    }
-
-    @Override
-    public void lag(int server) {
-        send("lag " + server);
-    }
-
-    @Override
-    public void kill(int server) {
-        send("kill " + server);
-    }
-
-    @Override
-    public void stop(int server) {
-        send("stop " + server);
-    }
-
-    @Override
-    public void restart(int server) {
-        send("restart " + server);
-    }
-
-    @Override
-    public void restart() {
-        send("restart");
-    }
-
-    @Override
-    public void reset() {
-        send("reset");
-    }
-
-    @Override
-    public void advance(Duration time) {
-        send("advance " + argument(time));
-    }
-
-    @Override
-    public void freeze() {
-        send("freeze");
-    }
-
-    @Override
-    public void partition(int... servers) {
-        send(Arrays.stream(servers).mapToObj(String::valueOf).collect(Collectors.joining(" ", "partition ", "")));
-    }
-
-    @Override
-    public void close() {
-        onClose.run();
-    }
-
-    @Override
-    public String toString() {
-        return "Zk[" + connectString + "]";
+    /// The proxy ignores the result of a `void` method.
+    private static Object result(Method method, String reply) {
+        if (method.getReturnType() == int.class) {
+            return Integer.valueOf(reply);
+        }
+        return method.getReturnType() == long.class ? Long.valueOf(reply) : reply;
     }
 }

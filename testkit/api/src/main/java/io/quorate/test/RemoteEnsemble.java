@@ -38,7 +38,7 @@ final class RemoteEnsemble {
                 throw new IOException(reply.get(1));
             }
             var ensemble = new RemoteEnsemble(process, result(reply));
-            return new CommandSendingZk(ensemble::send, ensemble::close);
+            return CommandSendingZk.of(ensemble::send, ensemble::close);
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException(
                     "cannot run the servers with the Java in " + javaHome + ": " + e.getMessage(), e);

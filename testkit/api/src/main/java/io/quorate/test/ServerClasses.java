@@ -53,7 +53,7 @@ final class ServerClasses extends ClassLoader {
                     LOADER.loadClass(COMMANDS).getConstructor(List.class).newInstance(options);
             @SuppressWarnings("unchecked") // its declaration is in the other class loader
             var commands = (UnaryOperator<String>) started;
-            return new CommandSendingZk(commands, () -> close((Closeable) started));
+            return CommandSendingZk.of(commands, () -> close((Closeable) started));
         } catch (InvocationTargetException e) {
             Throwable cause = e.getCause();
             throw cause instanceof RuntimeException ? (RuntimeException) cause : new IllegalStateException(cause);

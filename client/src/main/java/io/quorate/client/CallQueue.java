@@ -7,11 +7,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// The calls of one client in order: those that wait to be sent, and those that wait for a reply. Thread-safe;
-/// futures are completed outside the monitor. Only the writer, a platform thread, waits on it.
+/// futures are completed outside the lock.
 final class CallQueue {
     /// The largest number of calls without a reply; further calls fail.
     static final int MAX_CALLS = 65_536;
@@ -22,6 +23,8 @@ final class CallQueue {
     /// A call with its xid on this connection.
     record Sent(int xid, Call call) {}
 
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final Deque<Sent> sent = new ArrayDeque<>();
     /// Auth replies have a fixed xid, and may overtake the replies to other calls.
@@ -35,16 +38,19 @@ final class CallQueue {
 
     void add(Call call) {
         Failure refusal;
-        synchronized (this) {
+        lock.lock();
+        try {
             refusal = end;
             if (refusal == null && waiting.size() + sent.size() < MAX_CALLS) {
                 if (call.request() instanceof Request.Auth) {
                     credentials.add(call);
                 }
                 waiting.add(call);
-                notifyAll();
+                changed.signalAll();
                 return;
             }
+        } finally {
+            lock.unlock();
         }
         if (refusal == null) {
             call.fail(Failure.THROTTLED_OP, "this client waits for " + MAX_CALLS + " answers already");
@@ -54,28 +60,37 @@ final class CallQueue {
     }
 
     /// A connection is ready: sends credentials first, then watches, then waiting calls.
-    synchronized void connected(List<Request.SetWatches> watches) {
-        waiting.removeIf(call -> call.request() instanceof Request.Auth);
-        for (Request.SetWatches batch : watches.reversed()) {
-            waiting.addFirst(Call.of(batch, null));
+    void connected(List<Request.SetWatches> watches) {
+        lock.lock();
+        try {
+            waiting.removeIf(call -> call.request() instanceof Request.Auth);
+            for (Request.SetWatches batch : watches.reversed()) {
+                waiting.addFirst(Call.of(batch, null));
+            }
+            for (Call credential : credentials.reversed()) {
+                waiting.addFirst(credential);
+            }
+            connected = end == null;
+        } finally {
+            lock.unlock();
         }
-        for (Call credential : credentials.reversed()) {
-            waiting.addFirst(credential);
-        }
-        connected = end == null;
     }
 
     /// The next call to send, waiting for one for at most `nanos`.
     ///
     /// @return null if there was none in that time, or if the connection was lost
-    synchronized @Nullable Sent take(long nanos) throws InterruptedException {
-        long left = nanos;
-        while (connected && waiting.isEmpty() && left > 0) {
-            long begin = System.nanoTime();
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-            left -= System.nanoTime() - begin;
+    @Nullable
+    Sent take(long nanos) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = nanos;
+            while (connected && waiting.isEmpty() && left > 0) {
+                left = changed.awaitNanos(left);
+            }
+            return connected ? send() : null;
+        } finally {
+            lock.unlock();
         }
-        return connected ? send() : null;
     }
 
     private @Nullable Sent send() {
@@ -103,39 +118,58 @@ final class CallQueue {
         };
     }
 
-    synchronized boolean isConnected() {
-        return connected;
+    boolean isConnected() {
+        lock.lock();
+        try {
+            return connected;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// The call that a reply belongs to.
     ///
     /// @throws MalformedException if the reply is out of order; the expected call fails with the connection
-    synchronized Call answered(int xid) {
-        Sent next = sent.peek();
-        if (next == null || next.xid() != xid) {
-            throw new MalformedException(
-                    "an answer to request " + xid + "; expected " + (next == null ? "none" : next.xid()));
+    Call answered(int xid) {
+        lock.lock();
+        try {
+            Sent next = sent.peek();
+            if (next == null || next.xid() != xid) {
+                throw new MalformedException(
+                        "an answer to request " + xid + "; expected " + (next == null ? "none" : next.xid()));
+            }
+            sent.remove();
+            return next.call();
+        } finally {
+            lock.unlock();
         }
-        sent.remove();
-        return next.call();
     }
 
     /// Returns the auth call that the next auth reply belongs to.
-    synchronized @Nullable Call credentialAnswered() {
-        return sentCredentials.poll();
+    @Nullable
+    Call credentialAnswered() {
+        lock.lock();
+        try {
+            return sentCredentials.poll();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// The connection was lost. Calls that were sent fail, as they may have taken effect or not; others wait for
     /// the next connection.
     void disconnected(String why) {
         List<Call> lost = new ArrayList<>();
-        synchronized (this) {
+        lock.lock();
+        try {
             connected = false;
             sent.forEach(call -> lost.add(call.call()));
             sent.clear();
             sentCredentials.clear();
             waiting.removeIf(call -> call.request() instanceof Request.SetWatches);
-            notifyAll();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
         }
         lost.forEach(call -> call.lost(why));
     }
@@ -143,9 +177,12 @@ final class CallQueue {
     /// No server could be reached.
     void failWaiting(String why) {
         List<Call> lost = new ArrayList<>();
-        synchronized (this) {
+        lock.lock();
+        try {
             // Credentials are sent on each connection, so they keep waiting.
             waiting.removeIf(call -> !(call.request() instanceof Request.Auth) && lost.add(call));
+        } finally {
+            lock.unlock();
         }
         lost.forEach(call -> call.fail(Failure.CONNECTION_LOSS, why));
     }
@@ -153,7 +190,8 @@ final class CallQueue {
     /// Fails all calls, now and later.
     void end(Failure failure, String why) {
         List<Call> lost = new ArrayList<>();
-        synchronized (this) {
+        lock.lock();
+        try {
             end = failure;
             connected = false;
             sent.forEach(call -> lost.add(call.call()));
@@ -162,7 +200,9 @@ final class CallQueue {
             sent.clear();
             sentCredentials.clear();
             waiting.clear();
-            notifyAll();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
         }
         lost.forEach(call -> call.fail(failure, why));
     }

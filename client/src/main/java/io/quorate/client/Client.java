@@ -284,7 +284,7 @@ public final class Client implements AutoCloseable {
     private <T extends Response> CompletableFuture<T> call(Request request, @Nullable String path, Class<T> type) {
         Call call = Call.of(request, path);
         session.calls.add(call);
-        // The timeout is not set on the call's own future, as the call must keep its place in the order of replies.
+        // A call that times out after it was sent stays in the queue, to keep its place in the order of replies.
         return call.answer()
                 .orTimeout(session.settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> {

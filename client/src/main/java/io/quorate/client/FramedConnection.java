@@ -81,7 +81,8 @@ final class FramedConnection implements AutoCloseable {
     byte[] receive() throws IOException {
         int length = in.readInt();
         if (length < 0 || length > maxFrameBytes) {
-            throw new FrameTooLongException(length, maxFrameBytes);
+            throw new IOException("an answer of " + length + " bytes; this client takes at most " + maxFrameBytes
+                    + " (jute.maxbuffer)");
         }
         byte[] frame = new byte[length];
         in.readFully(frame);
@@ -109,15 +110,6 @@ final class FramedConnection implements AutoCloseable {
             socket.close();
         } catch (IOException ignored) {
             // The connection is not used any more.
-        }
-    }
-
-    /// A reply exceeds the size limit of this client. A retry would fail too.
-    static final class FrameTooLongException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        FrameTooLongException(int length, int limit) {
-            super("an answer of " + length + " bytes; this client takes at most " + limit + " (jute.maxbuffer)");
         }
     }
 }

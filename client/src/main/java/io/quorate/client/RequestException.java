@@ -33,16 +33,11 @@ public final class RequestException extends RuntimeException {
         return new RequestException(code, path, mayBeFull ? "the servers may be at their memory limit" : null);
     }
 
-    private RequestException(String message, RequestException cause) {
-        super(message, cause);
-        this.code = cause.code;
-        this.path = cause.path;
-        this.detail = cause.detail;
-    }
-
     /// The same failure with the stack trace of the current thread.
     RequestException rethrown() {
-        return new RequestException(String.valueOf(getMessage()), this);
+        RequestException copy = new RequestException(code, path, detail);
+        copy.initCause(this);
+        return copy;
     }
 
     /// The error code of the protocol, also if {@link #failure()} is null.

@@ -9,7 +9,6 @@ import java.util.Optional;
 /// Reads the owner of the first znode in the queue of a lock. The result is empty if the queue is, and an empty
 /// text if the znode has no data or must not be read.
 public final class HolderQuery extends Recipe<Optional<String>> {
-
     HolderQuery(Link link, String path) {
         super(link, path);
     }

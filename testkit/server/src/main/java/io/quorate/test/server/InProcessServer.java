@@ -280,11 +280,7 @@ final class InProcessServer {
     private void execute(List<Effect> batch) {
         List<Effect.StorageCommand> commands = new ArrayList<>();
         for (Effect effect : batch) {
-            switch (effect) {
-                case Effect.SaveConfigurations(Configurations saved) -> savedConfigurations = saved;
-                case Effect.StorageCommand order -> commands.add(order);
-                case Effect other -> execute(other);
-            }
+            execute(effect, commands);
         }
         if (!commands.isEmpty()) {
             // A slow disk does not delay elections, because commands such as kill wait for the new leader.
@@ -293,8 +289,10 @@ final class InProcessServer {
         }
     }
 
-    private void execute(Effect effect) {
+    private void execute(Effect effect, List<Effect.StorageCommand> forDisk) {
         switch (effect) {
+            case Effect.SaveConfigurations(Configurations saved) -> savedConfigurations = saved;
+            case Effect.StorageCommand order -> forDisk.add(order);
             case Effect.SendToClient(var connection, var message) -> clients.send(connection, message);
             case Effect.CloseConnection(var connection, var ignored, var unused) ->
                 clients.closeAfterReplies(connection);
@@ -307,7 +305,6 @@ final class InProcessServer {
             case Effect.Report ignored -> {
                 // The test server does not log the reports for operators.
             }
-            case Effect.StorageCommand order -> throw Invariant.violation("%s must go through the disk queue", order);
             case Effect.EvaluateSaslToken token -> Objects.requireNonNull(sasl).evaluate(token);
             case Effect.EndSaslExchange(var connection) ->
                 Objects.requireNonNull(sasl).end(connection);

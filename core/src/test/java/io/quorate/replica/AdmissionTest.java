@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /// Authentication and ACL checks, in an ensemble of three that server 3 leads.
 class AdmissionTest {
     private static final Request.Auth ALICE = new Request.Auth(0, "digest", "alice:pw".getBytes(UTF_8));
+    private static final List<Acl> OWNER_ONLY = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
 
     private final TestEnsemble ensemble = new TestEnsemble(3, 7);
 
@@ -211,8 +212,7 @@ class AdmissionTest {
         assertThat(errorOf(owner, create("/a", Acl.OPEN))).isEqualTo(ErrorCode.OK);
         owner.received.clear();
         other.received.clear();
-        List<Acl> mine = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
-        owner.send(new Request.SetAcl("/a", mine, -1));
+        owner.send(new Request.SetAcl("/a", OWNER_ONLY, -1));
         other.send(new Request.SetData("/a", null, -1));
         other.send(create("/a/b", Acl.OPEN));
         other.send(new Request.SetAcl("/a", Acl.OPEN, -1));
@@ -233,8 +233,7 @@ class AdmissionTest {
         assertThat(errorOf(other, new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1)))
                 .isEqualTo(ErrorCode.OK);
         other.received.clear();
-        List<Acl> mine = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
-        assertThat(errorOf(owner, create("/secret", mine))).isEqualTo(ErrorCode.OK);
+        assertThat(errorOf(owner, create("/secret", OWNER_ONLY))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, new Request.SetData("/secret", null, -1))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, new Request.Delete("/secret", -1))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, create("/open", Acl.OPEN))).isEqualTo(ErrorCode.OK);
@@ -251,8 +250,7 @@ class AdmissionTest {
         start(new AuthSettings(false, Schemes.USUAL, Set.of(), eager));
         TestClient owner = connected(3);
         assertThat(errorOf(owner, ALICE)).isEqualTo(ErrorCode.OK);
-        List<Acl> mine = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
-        assertThat(errorOf(owner, create("/mine", mine))).isEqualTo(ErrorCode.OK);
+        assertThat(errorOf(owner, create("/mine", OWNER_ONLY))).isEqualTo(ErrorCode.OK);
         ensemble.run(500);
         return connected(server);
     }

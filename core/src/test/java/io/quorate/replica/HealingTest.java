@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Servers that have lost their data, and ensembles that go on from a survivor.
 final class HealingTest {
+    private static final GuardSettings HEALING = new GuardSettings(true, 0);
     private static final int LONG_ENOUGH_MILLIS = 25_000;
     private static final long RECOVERED_EPOCH = 1000;
 
@@ -19,13 +20,7 @@ final class HealingTest {
         DAMAGED
     }
 
-    private LockstepEnsemble ensemble = guarded(3);
-
-    private static LockstepEnsemble guarded(int size) {
-        LockstepEnsemble ensemble = new LockstepEnsemble(size);
-        ensemble.guards = new GuardSettings(true, 0);
-        return ensemble;
-    }
+    private LockstepEnsemble ensemble = LockstepEnsemble.begun(3, HEALING);
 
     private void write(long server, String path) {
         TestClient client = ensemble.open(server);
@@ -57,7 +52,6 @@ final class HealingTest {
     @ParameterizedTest
     @EnumSource
     void aServerWithoutDataElectsNoLeaderThatLacksACommittedWrite(Loss loss) {
-        ensemble.begin();
         ensemble.kill(1);
         write(3, "/kept");
         ensemble.kill(3);
@@ -78,7 +72,6 @@ final class HealingTest {
     @ParameterizedTest
     @EnumSource
     void aHealedServerVotesAgain(Loss loss) {
-        ensemble.begin();
         write(3, "/kept");
         lose(3, loss);
         ensemble.start(3);
@@ -91,7 +84,6 @@ final class HealingTest {
 
     @Test
     void aLeaderAdmitsARejoiningServerOnlyAfterAnotherVoterHasAnswered() {
-        ensemble.begin();
         lose(1, Loss.DAMAGED);
         ensemble.network.block(2, 3);
 
@@ -106,7 +98,6 @@ final class HealingTest {
 
     @Test
     void aCrashDuringTheSynchronizationDoesNotRestoreTheVote() {
-        ensemble.begin();
         write(3, "/kept");
         lose(1, Loss.DAMAGED);
         ensemble.onEvent = (server, event) -> {
@@ -129,8 +120,7 @@ final class HealingTest {
 
     @Test
     void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
-        ensemble = guarded(5);
-        ensemble.begin();
+        ensemble = LockstepEnsemble.begun(5, HEALING);
         ensemble.kill(1);
         lose(2, Loss.EMPTY);
         ensemble.start(2);
@@ -140,6 +130,8 @@ final class HealingTest {
 
     @Test
     void aServerThatWasNeverStartedVotes() {
+        ensemble = new LockstepEnsemble(3);
+        ensemble.guards = HEALING;
         ensemble.startUntilServing(1, 2);
         write(1, "/kept");
         ensemble.kill(2);
@@ -152,7 +144,6 @@ final class HealingTest {
 
     @Test
     void aServerThatIsDeclaredNewVotes() {
-        ensemble.begin();
         ensemble.kill(3);
         lose(2, Loss.EMPTY);
         ensemble.server(2).disk.declaredNew = true;
@@ -165,8 +156,7 @@ final class HealingTest {
 
     @Test
     void oneOfTwoVotersMayComeBackEmpty() {
-        ensemble = guarded(2);
-        ensemble.begin();
+        ensemble = LockstepEnsemble.begun(2, HEALING);
         write(2, "/kept");
         lose(2, Loss.EMPTY);
 
@@ -177,7 +167,6 @@ final class HealingTest {
 
     @Test
     void damagedServersGiveUpWithoutAQuorumAndKeepTheirFiles() {
-        ensemble.begin();
         lose(2, Loss.DAMAGED);
         lose(3, Loss.DAMAGED);
 
@@ -196,7 +185,6 @@ final class HealingTest {
     @ParameterizedTest
     @EnumSource
     void serversWithoutDataElectTheRecoveredSurvivor(Loss loss) {
-        ensemble.begin();
         write(3, "/kept");
         lose(2, loss);
         lose(3, loss);
@@ -212,7 +200,6 @@ final class HealingTest {
 
     @Test
     void aLostMajorityThatComesBackGivesUpItsHistory() {
-        ensemble.begin();
         write(3, "/kept");
         ensemble.kill(1);
         write(3, "/lost");
@@ -227,7 +214,6 @@ final class HealingTest {
 
     @Test
     void serversThatKnowOfARecoveryNeverElectEachOther() {
-        ensemble.begin();
         // The survivor tells the others of the recovery, but never gets to synchronize them.
         ensemble.onEffect = (_, effect) -> {
             if (effect instanceof Effect.SaveRejoin) {
@@ -247,7 +233,6 @@ final class HealingTest {
 
     @Test
     void serversThatCrashBeforeTheyHaveTheRecoveredHistoryStillElectTheSurvivor() {
-        ensemble.begin();
         write(3, "/kept");
         ensemble.onEvent = (server, event) -> {
             if (event instanceof Event.EpochsSaved && server.id.value() != 1) {
@@ -267,7 +252,6 @@ final class HealingTest {
 
     @Test
     void aLossAfterARecoveryCountsAgain() {
-        ensemble.begin();
         recoverFrom(1);
         ensemble.passUntilServing(1);
         assertAllHave("/zookeeper");
@@ -313,7 +297,6 @@ final class HealingTest {
 
     /// Servers 2 and 3 come back empty while server 1 is down. Both histories are in epoch 1.
     private void beginASecondHistory() {
-        ensemble.begin();
         write(3, "/first");
         ensemble.kill(1, 2, 3);
         for (long id = 2; id <= 3; id++) {

@@ -3,7 +3,7 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.tree.Tree;
@@ -102,7 +102,7 @@ class HeldSchedulesTest {
             } else if (roll < 6) {
                 ensemble.network.breakLinksOf(id);
             } else if (roll < 10) {
-                ensemble.server(id).post(new Event.HandOverRequested(new ServerId(anyServer())));
+                ensemble.requestHandOver(id, anyServer());
             } else {
                 repair();
             }
@@ -120,10 +120,7 @@ class HeldSchedulesTest {
         private void request(int slot) {
             TestClient client = active[slot];
             if (client == null || client.hasLostConnection()) {
-                TestClient next = ensemble.client("c" + ensemble.clients.size());
-                next.timeoutMillis = 2000;
-                next.connect(ensemble.server(anyServer()));
-                active[slot] = next;
+                active[slot] = ensemble.connectingClient(anyServer(), SessionId.NONE, 2000);
             } else if (client.isConnected() && client.lastXid() == 0) {
                 client.watchAll();
             } else if (client.isConnected()) {

@@ -41,9 +41,8 @@ class HoldUnderScriptedLeaderTest {
         TestClient client = begin();
         client.setData("/");
         client.setData("/");
-        leader.breakLink();
 
-        leader.lead(2, leader.setData(client.session, 1));
+        leader.breakLinkAndLead(2, leader.setData(client.session, 1));
 
         assertThat(client.read()).containsExactly("SET_DATA /: OK");
         assertThat(leader.requestNames()).containsExactly("SET_DATA 2");
@@ -100,16 +99,14 @@ class HoldUnderScriptedLeaderTest {
 
         leader.commit(leader.setData(client.session, 1));
         leader.commit(leader.txn(client.session, 1, MOVED));
-        leader.breakLink();
-        leader.lead(2);
+        leader.breakLinkAndLead(2);
 
         assertThat(client.read()).containsExactly("SET_DATA /: OK");
         assertThat(client.isConnected()).isTrue();
     }
 
     private void rejoin(TestClient client) {
-        leader.breakLink();
-        leader.lead(1);
+        leader.breakLinkAndLead(1);
         leader.send(new PeerMessage.Revalidated(client.session, true));
         leader.send(new PeerMessage.Synced());
     }
@@ -136,9 +133,8 @@ class HoldUnderScriptedLeaderTest {
         TestClient writing = begin();
         TestClient idle = leader.open();
         writing.setData("/");
-        leader.breakLink();
 
-        leader.lead(1);
+        leader.breakLinkAndLead(1);
         assertThat(leader.requestNames()).containsExactly("SYNC 0");
         leader.send(new PeerMessage.Synced());
 
@@ -152,9 +148,8 @@ class HoldUnderScriptedLeaderTest {
         leader.failover = LOGS_MOVES;
         TestClient client = begin();
         client.setData("/");
-        leader.breakLink();
 
-        leader.lead(1);
+        leader.breakLinkAndLead(1);
         assertThat(leader.requestNames()).containsExactly("SYNC 0");
         leader.send(new PeerMessage.Synced());
         assertThat(leader.requestNames()).containsExactly("SET_DATA 1");
@@ -163,9 +158,8 @@ class HoldUnderScriptedLeaderTest {
     @Test
     void serverWithoutClientsServesWithoutASync() {
         leader.begin();
-        leader.breakLink();
 
-        leader.lead(1);
+        leader.breakLinkAndLead(1);
 
         assertThat(leader.requests()).isEmpty();
         assertThat(ensemble.serves(1)).isTrue();
@@ -176,8 +170,7 @@ class HoldUnderScriptedLeaderTest {
     void lossBeforeTheSyncStopsTheReplies() {
         TestClient client = begin();
         client.setData("/");
-        leader.breakLink();
-        leader.lead(1);
+        leader.breakLinkAndLead(1);
         Zxid committed = ensemble.tree(1).zxid();
         leader.send(new PeerMessage.Proposal(leader.setData(client.session, 1)));
         leader.breakLink();
@@ -194,8 +187,7 @@ class HoldUnderScriptedLeaderTest {
     @Test
     void syncThatArrivesAfterTheDeadlineStillOpensTheServer() {
         TestClient client = begin();
-        leader.breakLink();
-        leader.lead(1);
+        leader.breakLinkAndLead(1);
         ensemble.passUntil(() -> !client.isConnected());
         ensemble.pass(100);
 
@@ -210,9 +202,8 @@ class HoldUnderScriptedLeaderTest {
     void txnOfAnotherConnectionDisconnects() {
         TestClient client = begin();
         client.setData("/");
-        leader.breakLink();
 
-        leader.lead(2, leader.setData(client.session, 77));
+        leader.breakLinkAndLead(2, leader.setData(client.session, 77));
 
         assertThat(client.closedBecause).isEqualTo("the session may have moved to another server");
         assertThat(leader.requests()).isEmpty();
@@ -222,9 +213,8 @@ class HoldUnderScriptedLeaderTest {
     void laterWriteOfItsOwnShowsThatTheOtherConnectionWasOlder() {
         TestClient client = begin();
         client.setData("/");
-        leader.breakLink();
 
-        leader.lead(2, leader.setData(client.session, 77), leader.setData(client.session, 1));
+        leader.breakLinkAndLead(2, leader.setData(client.session, 77), leader.setData(client.session, 1));
 
         assertThat(client.read()).containsExactly("SET_DATA /: OK");
         assertThat(client.isConnected()).isTrue();
@@ -235,9 +225,8 @@ class HoldUnderScriptedLeaderTest {
         TestClient client = begin();
         client.sync();
         client.setData("/");
-        leader.breakLink();
 
-        leader.lead(2, leader.setData(client.session, 77));
+        leader.breakLinkAndLead(2, leader.setData(client.session, 77));
 
         assertThat(client.read()).isEmpty();
     }
@@ -251,9 +240,8 @@ class HoldUnderScriptedLeaderTest {
         silent.setData("/");
         ensemble.pass(4100);
         leader.send(new PeerMessage.LeaderPing(Zxid.ZERO));
-        leader.breakLink();
 
-        leader.lead(2);
+        leader.breakLinkAndLead(2);
 
         assertThat(silent.closedBecause).contains("is silent");
         assertThat(pinging.isConnected()).isTrue();
@@ -272,9 +260,8 @@ class HoldUnderScriptedLeaderTest {
         assertThat(client.read()).containsExactly("EXISTS /: OK");
         ensemble.pass(2600);
         leader.send(new PeerMessage.LeaderPing(Zxid.ZERO));
-        leader.breakLink();
 
-        leader.lead(3);
+        leader.breakLinkAndLead(3);
 
         assertThat(client.closedBecause).contains("is silent");
     }
@@ -320,8 +307,7 @@ class HoldUnderScriptedLeaderTest {
         TestClient writing = leader.open();
         informed.send(Requests.getData("/keeper/feature_flags", false));
         writing.send(new Request.TryRemove("/a", -1));
-        leader.breakLink();
-        leader.lead(2);
+        leader.breakLinkAndLead(2);
         assertThat(List.of(informed, writing)).allMatch(TestClient::isConnected);
 
         leader.breakLink();

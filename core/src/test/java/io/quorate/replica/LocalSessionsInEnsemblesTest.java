@@ -89,9 +89,7 @@ class LocalSessionsInEnsemblesTest {
                 .as("one txn for the session")
                 .isEqualTo(4);
 
-        TestClient moved = ensemble.client("moved");
-        moved.session = client.session;
-        moved.connect(ensemble.server(OTHER));
+        TestClient moved = ensemble.connectingClient(OTHER, client.session, client.timeoutMillis);
         ensemble.run(300);
         assertThat(moved.isConnected()).isTrue();
     }
@@ -168,9 +166,7 @@ class LocalSessionsInEnsemblesTest {
         TestClient client = ensemble.connectedClient("c", FOLLOWER);
         SessionId session = client.session;
         for (long elsewhere : new long[] {OTHER, LEADER}) {
-            TestClient moved = ensemble.client("moved to " + elsewhere);
-            moved.session = session;
-            moved.connect(ensemble.server(elsewhere));
+            TestClient moved = ensemble.connectingClient(elsewhere, session, client.timeoutMillis);
             ensemble.run(300);
             assertThat(moved.expired).isOne();
         }
@@ -189,16 +185,14 @@ class LocalSessionsInEnsemblesTest {
         begin(NewSessions.LOCAL);
         TestClient client = ensemble.connectedClient("c", FOLLOWER);
         SessionId session = client.session;
-        ensemble.crash(LEADER);
-        ensemble.start(LEADER);
+        ensemble.restart(LEADER);
         ensemble.await(() -> !client.isConnected(), 20);
         ensemble.awaitAllServing();
         client.connect(ensemble.server(FOLLOWER));
         ensemble.run(100);
         assertThat(client.session).isEqualTo(session);
 
-        ensemble.crash(FOLLOWER);
-        ensemble.start(FOLLOWER);
+        ensemble.restart(FOLLOWER);
         ensemble.awaitAllServing();
         client.connect(ensemble.server(FOLLOWER));
         ensemble.run(100);

@@ -3,6 +3,7 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -20,9 +21,6 @@ final class LockstepEnsemble extends TestEnsemble {
     static final int LEADER_TIMEOUT_MILLIS = FailoverSettings.DEFAULT.leaderTimeoutMillis();
     static final int STEP_MILLIS = 10;
 
-    /// More one-way trips than an election and the synchronization after it need.
-    private static final int MAX_TRIPS = 40;
-
     /// A role handles one timer per tick, and several may be due.
     private static final int MAX_TICKS_AT_ONCE = 4;
 
@@ -39,6 +37,13 @@ final class LockstepEnsemble extends TestEnsemble {
         super(config, 1);
         tickMillis = 2000;
         failover = FailoverSettings.DEFAULT;
+    }
+
+    static LockstepEnsemble begun(int size, GuardSettings guards) {
+        LockstepEnsemble ensemble = new LockstepEnsemble(size);
+        ensemble.guards = guards;
+        ensemble.begin();
+        return ensemble;
     }
 
     /// The server behaves as ZooKeeper does on a change of leader. Call before it starts.
@@ -70,19 +75,14 @@ final class LockstepEnsemble extends TestEnsemble {
     }
 
     TestClient open(long server, int timeoutMillis) {
-        TestClient client = client("c" + clients.size());
-        client.timeoutMillis = timeoutMillis;
-        client.connect(server(server));
+        TestClient client = connectingClient(server, SessionId.NONE, timeoutMillis);
         settle();
         return client;
     }
 
     /// Resumes the session of `former` on a second connection. The former server does not notice.
     TestClient resume(TestClient former, long server) {
-        TestClient client = client("c" + clients.size());
-        client.session = former.session;
-        client.timeoutMillis = former.timeoutMillis;
-        client.connect(server(server));
+        TestClient client = connectingClient(server, former.session, former.timeoutMillis);
         settle();
         return client;
     }
@@ -109,15 +109,6 @@ final class LockstepEnsemble extends TestEnsemble {
     void blockAfterDelivery(long from, long to) {
         settle();
         network.block(from, to);
-    }
-
-    void requestHandOver(long at, long successor) {
-        server(at).post(new Event.HandOverRequested(new ServerId(successor)));
-    }
-
-    /// Delivers all messages and completes all disk writes, in no time.
-    void settle() {
-        tripsUntil(network::isIdle, MAX_TRIPS);
     }
 
     void pass(int millis) {

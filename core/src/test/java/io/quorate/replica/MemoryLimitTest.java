@@ -9,6 +9,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
@@ -50,9 +51,7 @@ final class MemoryLimitTest {
     }
 
     private TestClient tryToConnect(long server) {
-        TestClient client = ensemble.client("client");
-        client.timeoutMillis = 40_000;
-        client.connect(ensemble.server(server));
+        TestClient client = ensemble.connectingClient(server, SessionId.NONE, 40_000);
         ensemble.await(() -> client.isConnected() || client.hasLostConnection(), 5);
         return client;
     }
@@ -127,8 +126,7 @@ final class MemoryLimitTest {
 
     private void restart(GuardSettings guards, long... servers) {
         ensemble.guards = guards;
-        ensemble.crash(servers);
-        ensemble.start(servers);
+        ensemble.restart(servers);
         ensemble.run(5000);
         ensemble.await(() -> LongStream.of(servers).allMatch(ensemble::serves), 20);
     }
@@ -333,9 +331,7 @@ final class MemoryLimitTest {
     void theLeaderEndsTheSessionsThatItsFollowerDidNotRefuse() {
         start(LIMIT);
         for (int i = 0; i < 300; i++) {
-            TestClient client = ensemble.client("burst");
-            client.timeoutMillis = 40_000;
-            client.connect(ensemble.server(1));
+            ensemble.connectingClient(1, SessionId.NONE, 40_000);
         }
         ensemble.run(2000);
 

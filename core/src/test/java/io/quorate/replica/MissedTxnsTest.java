@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A follower that has missed more txns than the leader's txn cache holds.
 class MissedTxnsTest {
@@ -73,18 +75,14 @@ class MissedTxnsTest {
         assertThat(syncDescription()).isEqualTo("snap because the log begins later");
     }
 
-    @Test
-    void getsASnapshotIfItIsSmallerThanTheDiff() {
-        crashFollowerAndWrite(0.01);
-        restartAndCatchUp();
-        assertThat(syncDescription()).isEqualTo("snap because it is longer");
-    }
+    @ParameterizedTest
+    @CsvSource({"0.01, snap because it is longer", "-1, snap"})
+    void getsASnapshotIfItIsSmallerThanTheDiffOrLogSyncIsDisabled(double logFactor, String description) {
+        crashFollowerAndWrite(logFactor);
 
-    @Test
-    void getsASnapshotIfLogSyncIsDisabled() {
-        crashFollowerAndWrite(-1);
         restartAndCatchUp();
-        assertThat(syncDescription()).isEqualTo("snap");
+
+        assertThat(syncDescription()).isEqualTo(description);
     }
 
     @Test

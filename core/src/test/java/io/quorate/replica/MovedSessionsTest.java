@@ -50,8 +50,7 @@ class MovedSessionsTest {
     @ValueSource(longs = {2, 3})
     void connectionOpensAfterItsOwnMoveIsApplied(long server) {
         TestClient former = ensemble.beginWithClientAt(1);
-        ensemble.stuckDisks.add(2L);
-        ensemble.stuckDisks.add(3L);
+        ensemble.stuckDisks.addAll(List.of(2L, 3L));
         TestClient moved = ensemble.resume(former, server);
         assertThat(ensemble.log(1).getLast().zxid()).isEqualTo(Zxid.of(1, 2));
         assertThat(moved.received).isEmpty();

@@ -47,7 +47,7 @@ class ObserverMastersTest {
     @Test
     void restartedObserverCatchesUp() {
         for (int recent : new int[] {1, 500}) {
-            begin(THREE_VOTERS, recent, recent);
+            begin(THREE_VOTERS, recent, recent, NewSessions.GLOBAL);
             ensemble.crash(4);
             TestClient client = ensemble.connectedClient("c", 5);
             ensemble.createMany(client, 20);
@@ -162,11 +162,7 @@ class ObserverMastersTest {
     }
 
     private void begin(EnsembleConfig config, int seed) {
-        begin(config, seed, 500);
-    }
-
-    private void begin(EnsembleConfig config, int seed, int recentTxns) {
-        begin(config, seed, recentTxns, NewSessions.GLOBAL);
+        begin(config, seed, 500, NewSessions.GLOBAL);
     }
 
     private void begin(EnsembleConfig config, int seed, int recentTxns, NewSessions kind) {

@@ -97,8 +97,7 @@ class OracleTest {
                         && ensemble.leads(1)
                         && ensemble.status(2).state() == ServerState.LEADING,
                 20);
-        ensemble.crash(1, 2);
-        ensemble.start(1, 2);
+        ensemble.restart(1, 2);
         // TestEnsemble fails if two servers lead in the same epoch.
         ensemble.run(5_000);
         permit(false, false);

@@ -16,8 +16,7 @@ class PeerLimitsTest {
     void snapshotsOnlySendsEveryLearnerASnapshot() {
         ensemble.peers = with(-1, new SyncLimits(true, 10, 100, 8 << 20, 1));
         ensemble.startServing();
-        ensemble.crash(1);
-        ensemble.start(1);
+        ensemble.restart(1);
         ensemble.awaitAllServing();
         assertThat(synchronizations())
                 .hasSizeGreaterThanOrEqualTo(3)
@@ -28,10 +27,8 @@ class PeerLimitsTest {
     void snapshotsOnlyKeepsTxnsThatTheLeaderHasNotApplied() {
         LockstepEnsemble lockstep = new LockstepEnsemble(3);
         lockstep.peers = with(-1, new SyncLimits(true, 10, 100, 8 << 20, 1));
-        lockstep.begin();
-        TestClient client = lockstep.open(1);
-        lockstep.stuckDisks.add(1L);
-        lockstep.stuckDisks.add(3L);
+        TestClient client = lockstep.beginWithClientAt(1);
+        lockstep.stuckDisks.addAll(List.of(1L, 3L));
         client.create();
         lockstep.kill(2);
         lockstep.start(2);
@@ -56,8 +53,7 @@ class PeerLimitsTest {
         ensemble.start(5);
         ensemble.await(() -> traceContains("Rejected observer 5"), 5);
         assertThat(wasSynchronized(5)).isFalse();
-        ensemble.crash(1);
-        ensemble.start(1);
+        ensemble.restart(1);
         assertThat(ensemble.runUntil(() -> ensemble.serves(1), 5)).as("a voter").isTrue();
         ensemble.stuckDisks.clear();
         ensemble.start(6);

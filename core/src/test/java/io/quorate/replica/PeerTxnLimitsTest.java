@@ -90,8 +90,7 @@ class PeerTxnLimitsTest {
         settle();
         assertThat(write(1)).isEqualTo(ErrorCode.OK);
 
-        ensemble.crash(1, 2);
-        ensemble.start(1, 2);
+        ensemble.restart(1, 2);
         settle();
         assertThat(write(2)).isEqualTo(ErrorCode.OK);
     }

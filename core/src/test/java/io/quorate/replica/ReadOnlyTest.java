@@ -95,8 +95,7 @@ class ReadOnlyTest {
     void gracePeriodAlsoAppliesAfterARestart() {
         begin(NewSessions.LOCAL, true);
         loseQuorum();
-        ensemble.crash(SURVIVOR);
-        ensemble.start(SURVIVOR);
+        ensemble.restart(SURVIVOR);
         ensemble.run(GRACE_MILLIS - 100);
         assertThat(status().readOnly()).isFalse();
         ensemble.await(() -> status().readOnly(), 1);

@@ -110,8 +110,7 @@ class ReplicaTest {
     @Test
     void reconnectingFollowerServesOnlyWhenItsTxnsAreCommitted() {
         TestClient client = ensemble.connectedClient("c", 3);
-        ensemble.stuckDisks.add(1L);
-        ensemble.stuckDisks.add(3L);
+        ensemble.stuckDisks.addAll(List.of(1L, 3L));
         client.create("/held", 0);
         ensemble.run(100);
         Zxid held = ensemble.server(2).disk.last();
@@ -255,9 +254,7 @@ class ReplicaTest {
     @Test
     void writeThroughTheSessionsPreviousServerIsRejected() {
         TestClient client = ensemble.connectedClient("c", 1);
-        TestClient moved = ensemble.client("c2");
-        moved.session = client.session;
-        moved.connect(ensemble.server(2));
+        TestClient moved = ensemble.connectingClient(2, client.session, client.timeoutMillis);
         ensemble.run(300);
         assertThat(moved.isConnected()).isTrue();
         client.create("/late", 0);

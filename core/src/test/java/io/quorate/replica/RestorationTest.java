@@ -69,8 +69,7 @@ class RestorationTest {
         assertThat(ensemble.tree(1).digest()).isEqualTo(before.digest());
         assertThat(ensemble.tree(1).zxid()).as("zxids do not go back").isGreaterThan(last);
 
-        ensemble.crash(1);
-        ensemble.start(1);
+        ensemble.restart(1);
         ensemble.awaitAllServing();
         assertThat(children(ensemble.tree(1))).as("after a restart").containsExactly("/kept");
     }
@@ -156,8 +155,7 @@ class RestorationTest {
         leader.post(new Event.RestoreRequested(snapshot.withZxid(Zxid.of(1, 1))));
         ensemble.await(leader.disk::isIdle, 5);
         if (allCrash) {
-            ensemble.crash(1, 2, 3);
-            ensemble.start(1, 2, 3);
+            ensemble.restart(1, 2, 3);
         }
         ensemble.run(500);
         ensemble.awaitAllServing();

@@ -12,17 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Servers that are started on an older copy of their data. The highest id leads at first.
 final class RollbackTest {
+    private static final GuardSettings HEALING = new GuardSettings(true, 0);
     private static final int LONG_ENOUGH_MILLIS = 25_000;
     private static final int ANNOUNCED_MILLIS = 500;
 
-    private LockstepEnsemble ensemble = begun(3);
-
-    private static LockstepEnsemble begun(int size) {
-        LockstepEnsemble ensemble = new LockstepEnsemble(size);
-        ensemble.guards = new GuardSettings(true, 0);
-        ensemble.begin();
-        return ensemble;
-    }
+    private LockstepEnsemble ensemble = LockstepEnsemble.begun(3, HEALING);
 
     private TestDisk disk(long server) {
         return ensemble.server(server).disk;
@@ -126,7 +120,7 @@ final class RollbackTest {
 
     @Test
     void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
-        ensemble = begun(5);
+        ensemble = LockstepEnsemble.begun(5, HEALING);
         Runnable restore = disk(2).copy();
         write(5, "/seen");
         ensemble.kill(1, 2);
@@ -202,7 +196,7 @@ final class RollbackTest {
         ensemble.passUntilServing(1, 2);
         write(1, "/later");
 
-        ensemble.guards = new GuardSettings(true, 0);
+        ensemble.guards = HEALING;
         ensemble.start(3);
 
         assertAllHave("/later");
@@ -261,9 +255,7 @@ final class RollbackTest {
         disk(2).roster = disk(1).roster;
         disk(2).progress = disk(1).progress;
 
-        ensemble.start(1, 2);
-
-        ensemble.passUntilServing(1, 2);
+        ensemble.startUntilServing(1, 2);
     }
 
     @Test
@@ -274,9 +266,7 @@ final class RollbackTest {
         ensemble.kill(1, 2, 3);
         restores.forEach(Runnable::run);
 
-        ensemble.start(1, 2);
-
-        ensemble.passUntilServing(1, 2);
+        ensemble.startUntilServing(1, 2);
     }
 
     @Test
@@ -300,9 +290,7 @@ final class RollbackTest {
             disk(id).loseTxnsAfter(synced);
         }
 
-        ensemble.start(1, 2);
-
-        ensemble.passUntilServing(1, 2);
+        ensemble.startUntilServing(1, 2);
     }
 
     @Test
@@ -312,9 +300,7 @@ final class RollbackTest {
         disk(2).progress = Progress.NONE;
         disk(2).roster = Roster.EMPTY;
 
-        ensemble.start(1, 2);
-
-        ensemble.passUntilServing(1, 2);
+        ensemble.startUntilServing(1, 2);
     }
 
     @Test

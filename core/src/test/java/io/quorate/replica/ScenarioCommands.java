@@ -15,8 +15,6 @@ import java.util.function.LongConsumer;
 /// After each command, all messages are delivered and all disks that are not stalled complete their writes. Every
 /// message takes the same delay, so the order is fixed. Time passes only in `wait`.
 final class ScenarioCommands {
-    /// More one-way trips than the longest exchange needs: an election and the synchronization after it.
-    private static final int MAX_TRIPS = 40;
 
     private static final int STEP_MILLIS = 10;
     private static final int LEADER_TIMEOUT_MILLIS = 160;
@@ -40,8 +38,7 @@ final class ScenarioCommands {
             case "thaw" -> forEachId(arguments, id -> ensemble.server(id).thaw());
             case "block" -> ensemble.network.block(Long.parseLong(arguments.get(0)), Long.parseLong(arguments.get(1)));
             case "hand-over" ->
-                ensemble.server(Long.parseLong(arguments.get(0)))
-                        .post(new Event.HandOverRequested(new ServerId(Long.parseLong(arguments.get(1)))));
+                ensemble.requestHandOver(Long.parseLong(arguments.get(0)), Long.parseLong(arguments.get(1)));
             case "heal" -> ensemble.heal();
             case "stall-disk" -> forEachId(arguments, ensemble.stuckDisks::add);
             case "resume-disk" -> forEachId(arguments, ensemble.stuckDisks::remove);
@@ -53,7 +50,7 @@ final class ScenarioCommands {
             case "hide" -> arguments.forEach(transcript::hide);
             default -> throw new IllegalArgumentException("unknown command: " + line);
         }
-        deliverAll();
+        ensemble.settle();
         return transcript.drain();
     }
 
@@ -123,11 +120,7 @@ final class ScenarioCommands {
             for (TestEnsemble.Server server : ensemble.servers.values()) {
                 server.post(new Event.Tick(ensemble.nowNanos(), ensemble.nowMillis()));
             }
-            deliverAll();
+            ensemble.settle();
         }
-    }
-
-    private void deliverAll() {
-        ensemble.tripsUntil(ensemble.network::isIdle, MAX_TRIPS);
     }
 }

@@ -60,6 +60,11 @@ final class ScriptedLeader {
         establish(epoch);
     }
 
+    void breakLinkAndLead(long epoch, LoggedTxn... missed) {
+        breakLink();
+        lead(epoch, missed);
+    }
+
     /// Runs the election and discovery.
     void discover(long epoch) {
         Vote vote = new Vote(new ServerId(3), last, 1, epoch);

@@ -72,8 +72,7 @@ final class StalledDiskTest {
         LockstepEnsemble lockstep = new LockstepEnsemble(5);
         lockstep.recentTxns = 2;
         lockstep.peers = PeerLimits.DEFAULT.with(new SyncLimits(false, 10, 100, 1, 1000));
-        lockstep.begin();
-        TestClient writer = lockstep.open(5);
+        TestClient writer = lockstep.beginWithClientAt(5);
         lockstep.kill(1);
         writer.createMany(10);
         lockstep.settle();
@@ -81,8 +80,7 @@ final class StalledDiskTest {
         writer.createMany(10);
         lockstep.settle();
 
-        lockstep.start(1);
-        lockstep.passUntilServing(1);
+        lockstep.startUntilServing(1);
 
         assertThat(lockstep.lastSynchronization(1)).isEqualTo("diff and 20 txns");
         assertThat(lockstep.tree(1).digest()).isEqualTo(lockstep.tree(5).digest());
@@ -92,8 +90,7 @@ final class StalledDiskTest {
     @Test
     void aLeaderThatNeedsItsDiskForAQuorumGivesUp() {
         LockstepEnsemble lockstep = new LockstepEnsemble(3);
-        lockstep.begin();
-        TestClient writer = lockstep.open(1);
+        TestClient writer = lockstep.beginWithClientAt(1);
         lockstep.partition(3, 2);
         lockstep.stuckDisks.add(3L);
         writer.create();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.PeerMessage;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Several replicas in one thread, with a network, disks and time that a seed controls.
 class TestEnsemble extends TestSettings {
+    /// More one-way trips than an election and the synchronization after it need.
+    private static final int MAX_TRIPS = 40;
+
     /// A replica and its disk. The replica is null while the server is down.
     final class Server {
         final ServerId id;
@@ -165,6 +169,15 @@ class TestEnsemble extends TestSettings {
         return client;
     }
 
+    /// Creates a client and sends its connect request, which resumes `session` unless that is `NONE`.
+    TestClient connectingClient(long to, SessionId session, int timeoutMillis) {
+        TestClient client = client("c" + clients.size());
+        client.session = session;
+        client.timeoutMillis = timeoutMillis;
+        client.connect(server(to));
+        return client;
+    }
+
     void connect(TestClient client, long to) {
         client.connect(server(to));
         await(client::isConnected, 5);
@@ -293,6 +306,15 @@ class TestEnsemble extends TestSettings {
         }
     }
 
+    void restart(long... ids) {
+        crash(ids);
+        start(ids);
+    }
+
+    void requestHandOver(long at, long successor) {
+        server(at).post(new Event.HandOverRequested(new ServerId(successor)));
+    }
+
     /// Partitions the server from all others until {@link #heal}.
     void isolate(long id) {
         network.isolate(id);
@@ -384,6 +406,11 @@ class TestEnsemble extends TestSettings {
             finishDisks();
         }
         return trips;
+    }
+
+    /// Delivers all messages and completes all disk writes, in no time.
+    void settle() {
+        tripsUntil(network::isIdle, MAX_TRIPS);
     }
 
     void finishDisks() {

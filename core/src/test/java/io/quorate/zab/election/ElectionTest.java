@@ -27,6 +27,10 @@ import org.junit.jupiter.api.Test;
 class ElectionTest {
     private static final long SECOND = 1_000_000_000L;
 
+    /// A proposed change from the servers 1 to 3 to the servers 3 to 5.
+    private static final Configurations MOVING =
+            new Configurations(participants(3), participants(3, 3).withVersion(9));
+
     private record Message(ServerId from, ServerId to, ElectionNotification notification) {}
 
     private final EnsembleConfig three = participants(3);
@@ -141,7 +145,7 @@ class ElectionTest {
     void voteForATruncatedZxidStartsANewRound() {
         Election two = start(2, three, Zxid.of(1, 35), 1);
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
-        two.onNotification(new ServerId(1), notification(ServerState.LOOKING, before), now);
+        receive(two, 1, ServerState.LOOKING, before);
         start(1, three, Zxid.of(1, 40), 1);
         pass(5);
         assertThat(state(1)).isEqualTo(ServerState.LEADING);
@@ -155,8 +159,8 @@ class ElectionTest {
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
         for (Zxid left : List.of(Zxid.UNKNOWN, Zxid.ZERO, Zxid.of(1, 43))) {
             Election one = start(1, participants(3), left, left.epoch() == 1 ? 1 : 0);
-            one.onNotification(new ServerId(2), notification(ServerState.FOLLOWING, before), now);
-            one.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, before), now);
+            receive(one, 2, ServerState.FOLLOWING, before);
+            receive(one, 3, ServerState.FOLLOWING, before);
             assertThat(one.state()).as("with %s", left).isEqualTo(ServerState.LOOKING);
         }
     }
@@ -164,7 +168,7 @@ class ElectionTest {
     @Test
     void serverThatKeptItsHistoryLeadsItsFollowers() {
         Election one = start(1, participants(3), Zxid.of(1, 44), 1);
-        one.onNotification(new ServerId(2), notification(ServerState.FOLLOWING, one.vote()), now);
+        receive(one, 2, ServerState.FOLLOWING, one.vote());
         assertThat(one.state()).isEqualTo(ServerState.LEADING);
     }
 
@@ -172,10 +176,10 @@ class ElectionTest {
     void leaderIsFollowedOnlyAfterItsOwnNotification() {
         Election two = start(2, three, Zxid.ZERO, 0);
         Vote forOne = new Vote(new ServerId(1), Zxid.of(5, 5), 4, 5);
-        two.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
-        two.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
+        receive(two, 3, ServerState.FOLLOWING, forOne);
+        receive(two, 3, ServerState.FOLLOWING, forOne);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
-        two.onNotification(new ServerId(1), notification(ServerState.LEADING, forOne), now);
+        receive(two, 1, ServerState.LEADING, forOne);
         assertThat(state(2)).isEqualTo(ServerState.FOLLOWING);
         assertThat(two.vote().round()).as("it joins the round of that leader").isEqualTo(4);
     }
@@ -196,10 +200,7 @@ class ElectionTest {
     void nonVoterGetsTheCurrentVoteAndDoesNotCount() {
         Election one = start(1, participants(3), Zxid.ZERO, 0);
         wire.clear();
-        one.onNotification(
-                new ServerId(9),
-                notification(ServerState.LOOKING, new Vote(new ServerId(9), Zxid.of(9, 9), 1, 9)),
-                now);
+        receive(one, 9, ServerState.LOOKING, new Vote(new ServerId(9), Zxid.of(9, 9), 1, 9));
         assertThat(wire).hasSize(1);
         assertThat(wire.getFirst().to()).isEqualTo(new ServerId(9));
         assertThat(wire.getFirst().notification().vote().leader()).isEqualTo(new ServerId(1));
@@ -213,9 +214,9 @@ class ElectionTest {
             Election three = start(
                     3, new Configurations(participants(1, 3), participants(3, 3).withVersion(9)));
             Vote vote = new Vote(new ServerId(others[0]), Zxid.of(1, 1), 7, 2);
-            three.onNotification(new ServerId(others[0]), notification(ServerState.LEADING, vote), now);
+            receive(three, others[0], ServerState.LEADING, vote);
             assertThat(state(3)).isEqualTo(ServerState.LOOKING);
-            three.onNotification(new ServerId(others[1]), notification(ServerState.FOLLOWING, vote), now);
+            receive(three, others[1], ServerState.FOLLOWING, vote);
             assertThat(state(3)).isEqualTo(ServerState.FOLLOWING);
             assertThat(leader(3)).isEqualTo(new ServerId(others[0]));
         }
@@ -242,10 +243,8 @@ class ElectionTest {
     /// new configuration alone may have committed that txn.
     @Test
     void newVoterLeadsIfAllOldVotersAreBehind() {
-        var configurations =
-                new Configurations(participants(3), participants(3, 3).withVersion(9));
         for (long id = 1; id <= 5; id++) {
-            start(id, configurations, Zxid.of(1, id < 4 ? 1 : 2), 1);
+            start(id, MOVING, Zxid.of(1, id < 4 ? 1 : 2), 1);
         }
         pass(5);
         assertThat(state(5)).isEqualTo(ServerState.LEADING);
@@ -269,10 +268,8 @@ class ElectionTest {
     /// Other servers may not know the reconfiguration, and would ignore the new voter.
     @Test
     void newVoterYieldsToAnOldVoterWithAnEqualHistory() {
-        var configurations =
-                new Configurations(participants(3), participants(3, 3).withVersion(9));
         for (long id = 1; id <= 5; id++) {
-            start(id, configurations, Zxid.of(1, id == 1 || id > 3 ? 2 : 1), 1);
+            start(id, MOVING, Zxid.of(1, id == 1 || id > 3 ? 2 : 1), 1);
         }
         pass(5);
         assertThat(state(1)).isEqualTo(ServerState.LEADING);
@@ -283,13 +280,11 @@ class ElectionTest {
     /// The old configuration has no quorum without server 1, but both have a quorum without server 5.
     @Test
     void unsuccessfulCandidateWithdraws() {
-        var configurations =
-                new Configurations(participants(3), participants(3, 3).withVersion(9));
         start(1, participants(3), Zxid.of(1, 1), 1);
-        start(3, configurations, Zxid.of(1, 1), 1);
-        start(5, configurations, Zxid.of(1, 2), 1);
+        start(3, MOVING, Zxid.of(1, 1), 1);
+        start(5, MOVING, Zxid.of(1, 2), 1);
         pass(1);
-        start(4, configurations, Zxid.of(1, 1), 1);
+        start(4, MOVING, Zxid.of(1, 1), 1);
         for (int i = 0; i < 10 && state(3) != ServerState.LEADING; i++) {
             server(1).lookForLeader(Zxid.of(1, 1), 1, now); // the server that it followed does not lead
             pass(5);
@@ -329,8 +324,8 @@ class ElectionTest {
         long round = two.vote().round();
         Vote less = new Vote(new ServerId(4), Zxid.of(1, 4), round, 1);
         Vote same = new Vote(new ServerId(2), Zxid.of(1, 5), round, 1);
-        two.onNotification(new ServerId(3), notification(ServerState.LOOKING, less), now);
-        two.onNotification(new ServerId(3), notification(ServerState.LOOKING, same), now);
+        receive(two, 3, ServerState.LOOKING, less);
+        receive(two, 3, ServerState.LOOKING, same);
         pass(1);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
     }
@@ -376,9 +371,7 @@ class ElectionTest {
 
     @Test
     void suspicionGoesToTheOtherVotersAndIsAnsweredOnlyByLookingOnes() {
-        for (long id = 1; id <= 3; id++) {
-            start(id, participants(3), Zxid.ZERO, 0);
-        }
+        startNew(three, 1, 2, 3);
         deliver();
         server(1).suspectLeader();
         assertThat(wire).extracting(Message::to).containsExactly(new ServerId(2));
@@ -388,11 +381,7 @@ class ElectionTest {
 
         server(2).lookForLeader(Zxid.ZERO, 0, now);
         wire.clear();
-        server(2)
-                .onNotification(
-                        new ServerId(3),
-                        notification(ServerState.LEADING, server(3).vote()),
-                        now);
+        receive(server(2), 3, ServerState.LEADING, server(3).vote());
         server(2).onNotification(new ServerId(1), suspicion, now);
 
         assertThat(wire).extracting(message -> message.notification().state()).containsExactly(ServerState.LOOKING);
@@ -474,6 +463,10 @@ class ElectionTest {
 
     private ServerId leader(long id) {
         return server(id).vote().leader();
+    }
+
+    private void receive(Election server, long from, ServerState state, Vote vote) {
+        server.onNotification(new ServerId(from), notification(state, vote), now);
     }
 
     private static ElectionNotification notification(ServerState state, Vote vote) {

@@ -99,14 +99,7 @@ class ConfigLinesTest {
     /// Groups of 3, 3 and 1 servers. The last group has weight 0 and does not count.
     @Test
     void groupsWithoutWeightDoNotCount() throws MalformedConfigException {
-        EnsembleConfig config = ConfigLines.parse("""
-                server.1=h:1:2
-                server.2=h:3:4
-                server.3=h:5:6
-                server.4=h:7:8
-                server.5=h:9:10
-                server.6=h:11:12
-                server.7=h:13:14
+        EnsembleConfig config = ConfigLines.parse(TestConfigs.participants(7).lines() + """
                 group.1=1:2:3
                 group.2=4:5:6
                 group.3=7
@@ -127,13 +120,7 @@ class ConfigLinesTest {
     /// With any groups and weights, two quorums have at least one server in common.
     @Test
     void anyTwoQuorumsIntersect() throws MalformedConfigException {
-        EnsembleConfig config = ConfigLines.parse("""
-                server.1=h:1:2
-                server.2=h:3:4
-                server.3=h:5:6
-                server.4=h:7:8
-                server.5=h:9:10
-                server.6=h:11:12
+        EnsembleConfig config = ConfigLines.parse(TestConfigs.participants(6).lines() + """
                 group.1=1:2
                 group.2=3:4
                 group.3=5:6

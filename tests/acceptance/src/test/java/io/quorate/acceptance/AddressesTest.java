@@ -4,6 +4,7 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
@@ -101,10 +102,7 @@ final class AddressesTest {
     }
 
     private static void replaceLeader(Ensemble ensemble) {
-        Member leader = ensemble.leader();
-        leader.stop();
-        ensemble.awaitServing();
-        leader.start();
+        Disruption.STOP.hit(ensemble.leader(), ensemble, ensemble::awaitServing);
         ensemble.awaitServing();
     }
 

@@ -82,9 +82,7 @@ final class BackupTest {
     @Test
     void aSnapshotOfAnEnsembleGoesToStandardOutput() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
-        try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 100);
-        }
+        Flood.createThrough(ensemble.members(), "/flood", 100);
         Path snapshot = testbed.directory().resolve("snapshot.1");
         String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
         String backup = "'%s' backup - --config '%s' > '%s'"

@@ -36,8 +36,7 @@ final class CrashTest {
             kill(ensemble, Victim.values()[round % Victim.values().length], workload);
             workload.awaitProgress();
         }
-        workload.pause();
-        workload.verify(Agreement.assertSameTrees(ensemble));
+        workload.pauseAndVerify(ensemble);
         workload.endSessions();
         Eventually.passes("every server deletes the ephemeral znodes", () -> {
             for (Member member : ensemble.members()) {

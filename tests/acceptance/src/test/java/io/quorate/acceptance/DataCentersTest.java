@@ -10,7 +10,6 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
@@ -69,8 +68,7 @@ final class DataCentersTest {
             client.awaitConnected();
             client.assertOwns("/there");
             workload.awaitProgress();
-            workload.pause();
-            workload.verify(Agreement.assertSameTrees(ensemble));
+            workload.pauseAndVerify(ensemble);
         }
     }
 
@@ -93,17 +91,14 @@ final class DataCentersTest {
             leader.kill();
             // The remaining server has all txns and the replaced one has none. They must not form a quorum.
             replaced.start();
-            Eventually.holds("the replaced server logs that it waits", () -> saysThatItWaits(replaced));
+            Eventually.holds(
+                    "the replaced server logs that it waits",
+                    () -> replaced.logAfter(0).contains("may have lost data, and does not vote"));
             assertThat(ensemble.running()).allMatch(member -> member.mode().isEmpty());
             leader.start();
             ensemble.awaitServing();
             workload.awaitProgress();
-            workload.pause();
-            workload.verify(Agreement.assertSameTrees(ensemble));
+            workload.pauseAndVerify(ensemble);
         }
-    }
-
-    private static boolean saysThatItWaits(Member member) throws IOException {
-        return member.logLines().stream().anyMatch(line -> line.contains("may have lost data, and does not vote"));
     }
 }

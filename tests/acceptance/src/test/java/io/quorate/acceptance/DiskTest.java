@@ -53,8 +53,7 @@ final class DiskTest {
         workload.awaitProgress();
         makeRoom(List.of(volume), ensemble, workload);
 
-        workload.pause();
-        workload.verify(Agreement.assertSameTrees(ensemble));
+        workload.pauseAndVerify(ensemble);
     }
 
     @Test
@@ -83,9 +82,7 @@ final class DiskTest {
         fillUntilNobodyServes(volumes, ensemble);
         makeRoom(volumes, ensemble, workload);
 
-        workload.pause();
-        TreeImage image = Agreement.assertSameTrees(ensemble);
-        workload.verify(image);
+        workload.pauseAndVerify(ensemble);
         workload.endSessions();
         Agreement.stopAndAssertSameData(ensemble);
     }

@@ -39,9 +39,7 @@ final class DoctorCommandTest {
 
     private static Ensemble filled(Ensemble ensemble) throws Exception {
         ensemble.start();
-        try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 1500);
-        }
+        Flood.createThrough(ensemble.members(), "/flood", 1500);
         return ensemble;
     }
 
@@ -89,9 +87,7 @@ final class DoctorCommandTest {
         Ensemble ensemble =
                 testbed.ensemble(List.of(APACHE), SETTINGS).asProcesses().start();
         Member alone = ensemble.member(1);
-        try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 20);
-        }
+        Flood.createThrough(ensemble.members(), "/flood", 20);
         alone.stop();
         Path torn = alone.versionTwo().resolve("log.ffff");
         byte[] _ = Files.readAllBytes(Files.write(torn, new byte[] {'Z', 'K', 'L', 'G', 0, 0}));
@@ -113,9 +109,7 @@ final class DoctorCommandTest {
     void whatIsMissingAndDamagedIsNamedAndLeftAlone() throws Exception {
         Ensemble ensemble = testbed.ensemble(List.of(QUORATE), SETTINGS).start();
         Member alone = ensemble.member(1);
-        try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 20);
-        }
+        Flood.createThrough(ensemble.members(), "/flood", 20);
         alone.stop();
         Files.delete(alone.versionTwo().resolve("snapshot.0"));
         Outcome outcome = doctor(alone.config(), "--repair", "--yes");

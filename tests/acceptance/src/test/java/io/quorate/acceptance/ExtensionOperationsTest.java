@@ -71,8 +71,7 @@ final class ExtensionOperationsTest {
 
     private static Body list(String path, int filter, boolean... more) {
         return out -> {
-            out.writeString(path, "");
-            out.writeBool(false, "");
+            watchable(path).write(out);
             out.writeByte((byte) filter, "");
             for (boolean flag : more) {
                 out.writeBool(flag, "");

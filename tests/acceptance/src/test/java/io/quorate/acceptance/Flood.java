@@ -1,5 +1,8 @@
 package io.quorate.acceptance;
 
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -19,6 +22,13 @@ public final class Flood {
     private static final byte[] DATA = new byte[20];
 
     private Flood() {}
+
+    /// Like {@link #create}, in a new session with any of the members.
+    public static void createThrough(List<Member> members, String root, int txns) throws Exception {
+        try (StockClient client = StockClient.connect(members)) {
+            create(client.zk(), root, txns);
+        }
+    }
 
     /// Creates `root` and descendants, `txns` znodes in total, and blocks until all are acknowledged.
     public static void create(ZooKeeper zk, String root, int txns) throws Exception {

@@ -60,8 +60,7 @@ final class LargeMachineTest {
         leader.start();
         ensemble.awaitServing();
 
-        workload.pause();
-        workload.verify(Agreement.assertSameTrees(ensemble));
+        workload.pauseAndVerify(ensemble);
     }
 
     /// Each client alternates writes and reads without waiting, and each read must show the write before it.

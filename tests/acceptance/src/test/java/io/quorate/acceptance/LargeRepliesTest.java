@@ -7,13 +7,9 @@ import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.RawSession.Body;
 import io.quorate.acceptance.harness.RawSession.Reply;
 import io.quorate.acceptance.harness.Testbed;
-import java.util.ArrayList;
-import java.util.List;
+import io.quorate.acceptance.load.Parallel;
+import java.util.Collections;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -63,22 +59,15 @@ final class LargeRepliesTest {
     @Test
     void aReplyLargerThanTheHeapIsRejectedAndOthersAreServed() throws Exception {
         Member member = testbed.ensemble(1, Map.of()).asProcesses().start().member(1);
-        try (RawSession session = new RawSession(member, SESSION_MILLIS);
-                ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (RawSession session = new RawSession(member, SESSION_MILLIS)) {
             Body large = out ->
                     new CreateRequest("/large", new byte[VALUE_BYTES], Ids.OPEN_ACL_UNSAFE, 0).serialize(out, "");
             assertThat(session.ask(OpCode.create, large).error()).isZero();
 
             assertThat(session.ask(OpCode.multiRead, reads(6000)).error()).isEqualTo(Code.BADARGUMENTS.intValue());
 
-            Callable<Integer> client = () -> values(member, 300);
-            List<Future<Integer>> served = new ArrayList<>();
-            for (int i = 0; i < 12; i++) {
-                served.add(clients.submit(client));
-            }
-            for (Future<Integer> values : served) {
-                assertThat(values.get()).isEqualTo(300);
-            }
+            assertThat(Parallel.map(Collections.nCopies(12, 300), asked -> values(member, asked)))
+                    .containsOnly(300);
             session.ping();
         }
     }

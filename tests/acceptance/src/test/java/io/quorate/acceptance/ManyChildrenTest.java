@@ -1,9 +1,9 @@
 package io.quorate.acceptance;
 
+import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -64,16 +64,14 @@ final class ManyChildrenTest {
         Member server = ensemble.member(1);
         try (StockClient client = StockClient.connect(server)) {
             create(client.zk(), MANY);
-            assertThatThrownBy(() -> client.zk().getChildren("/app/members", false))
-                    .isInstanceOf(KeeperException.ConnectionLossException.class);
+            assertFails(Code.CONNECTIONLOSS, () -> client.zk().getChildren("/app/members", false));
             // The client fails the request before it changes its state, so it may still seem connected.
             Eventually.holds(
                     "the client has connected again",
                     () -> client.events().states().size() >= 3);
             client.awaitConnected();
             assertThat(client.zk().exists("/app/members" + PARTS, false)).isNull();
-            assertThatThrownBy(() -> client.zk().getChildren("/app/members" + PARTS, true))
-                    .isInstanceOf(KeeperException.BadArgumentsException.class);
+            assertFails(Code.BADARGUMENTS, () -> client.zk().getChildren("/app/members" + PARTS, true));
         }
         try (StockClient client = StockClient.connect(server.address() + "/app", 20_000)) {
             ZooKeeper chrooted = client.zk();
@@ -82,8 +80,7 @@ final class ManyChildrenTest {
             Stat stat = new Stat();
             List<String> _ = chrooted.getChildren("/members" + PARTS, false, stat);
             assertThat(stat).isEqualTo(chrooted.exists("/members", false));
-            assertThatThrownBy(() -> listInPages(chrooted, "/missing"))
-                    .isInstanceOf(KeeperException.NoNodeException.class);
+            assertFails(Code.NONODE, () -> listInPages(chrooted, "/missing"));
         }
         String listed = Archive.script("zkCli.sh", "-server", server.address(), "ls", "/app/members")
                 .run()
@@ -102,8 +99,7 @@ final class ManyChildrenTest {
             ours.zk().sync("/", (_, _, _) -> {}, null);
             Set<String> all = new HashSet<>(theirs.zk().getChildren("/app/members", false));
             assertThat(listInPages(ours.zk(), "/app/members")).hasSameElementsAs(all);
-            assertThatThrownBy(() -> listInPages(theirs.zk(), "/app/members"))
-                    .isInstanceOf(KeeperException.NoNodeException.class);
+            assertFails(Code.NONODE, () -> listInPages(theirs.zk(), "/app/members"));
         }
     }
 }

@@ -70,10 +70,7 @@ final class MembershipTest {
             ensemble.member(2).stop();
             ensemble.awaitServing();
             workload.awaitProgress();
-            workload.pause();
-            TreeImage image = Agreement.assertSameTrees(ensemble);
-            workload.verify(image);
-            assertThat(image.znodes()).containsKey("/joined");
+            assertThat(workload.pauseAndVerify(ensemble).znodes()).containsKey("/joined");
         }
         if (!flavors.contains(APACHE)) {
             restartFromFiles(ensemble, false);

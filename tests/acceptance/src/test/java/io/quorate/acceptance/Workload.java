@@ -83,6 +83,14 @@ public final class Workload implements AutoCloseable {
         writers.forEach(writer -> writer.verify(image));
     }
 
+    /// Stops the writes, and verifies the tree on which the running servers must agree.
+    public TreeImage pauseAndVerify(Ensemble ensemble) throws Exception {
+        pause();
+        TreeImage image = Agreement.assertSameTrees(ensemble);
+        verify(image);
+        return image;
+    }
+
     public void endSessions() {
         writers.forEach(writer -> writer.client.close());
     }

@@ -313,17 +313,6 @@ final class CallersTest extends OnBothServers {
                 .isEqualTo(Duration.ofSeconds(60));
     }
 
-    private static void assertRejected(Failure failure, ThrowingCallable call) {
-        assertThatExceptionOfType(RequestException.class)
-                .isThrownBy(call)
-                .extracting(RequestException::failure)
-                .isEqualTo(failure);
-    }
-
-    private static void assertFails(Pending<?> call, Class<? extends Exception> cause) {
-        assertThat(call.result()).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(cause);
-    }
-
     /// Shorter than the minute after which an idle pool would end its threads anyway.
     private static void assertNoNewThreads(Set<Thread> before) {
         Eventually.holds(

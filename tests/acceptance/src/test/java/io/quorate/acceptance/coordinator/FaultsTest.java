@@ -101,10 +101,7 @@ final class FaultsTest extends OnBothServers {
         });
         link.proxy.heal();
 
-        assertThat(lateWrite.result())
-                .failsWithin(PATIENCE)
-                .withThrowableThat()
-                .withCauseInstanceOf(LeaseLostException.class);
+        assertFails(lateWrite, LeaseLostException.class);
         assertThat(lost).succeedsWithin(PATIENCE);
         assertThat(lease.loss()).contains(Lease.Loss.SESSION_ENDED);
         assertThat(next.guard().getData(path + "-state")).isEmpty();
@@ -266,12 +263,8 @@ final class FaultsTest extends OnBothServers {
         Lease _ = owner.lock(path + "/lock").acquire(PATIENCE);
         Coordinator stranger = connect();
         assertThat(stranger.registry(path).watch("s").get()).containsExactly(OLD);
-        assertThatExceptionOfType(RequestException.class)
-                .isThrownBy(() -> stranger.lock(path + "/lock").acquire())
-                .matches(e -> e.is(Failure.NO_AUTH));
-        assertThatExceptionOfType(RequestException.class)
-                .isThrownBy(() -> stranger.registry(path).register("s", NEW))
-                .matches(e -> e.is(Failure.NO_AUTH));
+        assertRejected(Failure.NO_AUTH, () -> stranger.lock(path + "/lock").acquire());
+        assertRejected(Failure.NO_AUTH, () -> stranger.registry(path).register("s", NEW));
     }
 
     @Test

@@ -1,12 +1,16 @@
 package io.quorate.acceptance.coordinator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.client.Coordinator;
+import io.quorate.client.Failure;
+import io.quorate.client.RequestException;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +25,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +131,17 @@ abstract class OnBothServers {
 
     static byte[] bytes(String text) {
         return text.getBytes(UTF_8);
+    }
+
+    static void assertRejected(Failure failure, ThrowingCallable call) {
+        assertThatExceptionOfType(RequestException.class)
+                .isThrownBy(call)
+                .extracting(RequestException::failure)
+                .isEqualTo(failure);
+    }
+
+    static void assertFails(Pending<?> call, Class<? extends Exception> cause) {
+        assertThat(call.result()).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(cause);
     }
 
     /// A blocking call on another thread.

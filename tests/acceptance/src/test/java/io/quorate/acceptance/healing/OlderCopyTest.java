@@ -36,10 +36,10 @@ final class OlderCopyTest {
         Member restored = ensemble.member(2);
         Member leader = ensemble.member(3);
         Path copy = copyWhileStopped(restored);
-        write(leader, "/seen", 1);
+        Flood.createThrough(List.of(leader), "/seen", 1);
         awaitMarks(ensemble);
         lagging.stop();
-        write(leader, "/acknowledged", 30);
+        Flood.createThrough(List.of(leader), "/acknowledged", 30);
         TreeImage acknowledged = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
         new DataFiles(copy).copyTo(restored.dataDirectory());
@@ -63,12 +63,12 @@ final class OlderCopyTest {
     void anEnsembleGoesOnFromCopiesOfDifferentMoments() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of()).start();
         for (Member member : ensemble.members()) {
-            write(member, "/before" + member.id(), 1);
+            Flood.createThrough(List.of(member), "/before" + member.id(), 1);
             awaitMarks(ensemble);
             Path _ = copyWhileStopped(member);
             ensemble.awaitServing();
         }
-        write(ensemble.member(1), "/undone", 1);
+        Flood.createThrough(List.of(ensemble.member(1)), "/undone", 1);
         ensemble.stop();
         for (Member member : ensemble.members()) {
             new DataFiles(copyOf(member)).copyTo(member.dataDirectory());
@@ -95,12 +95,6 @@ final class OlderCopyTest {
         member.start();
         var _ = member.awaitServing();
         return copyOf(member);
-    }
-
-    private static void write(Member member, String root, int znodes) throws Exception {
-        try (StockClient client = StockClient.connect(member)) {
-            Flood.create(client.zk(), root, znodes);
-        }
     }
 
     /// When the writes have ended, all servers come to know the same marks.

@@ -102,9 +102,7 @@ final class OneServerTest {
         Member victim = inRole(ensemble, role);
         if (fault.target() == Target.NEWEST_LOG) {
             // Each flush rewrites the last block, which would undo the damage in a short log.
-            try (StockClient client = StockClient.connect(victim)) {
-                Flood.create(client.zk(), "/several-blocks", 200);
-            }
+            Flood.createThrough(List.of(victim), "/several-blocks", 200);
         }
         Path file = fault.applyTo(victim.data(), victim.data());
         Eventually.passes(victim + " repairs its files", () -> {

@@ -7,7 +7,6 @@ import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
@@ -40,9 +39,7 @@ final class PreparedFiles {
     }
 
     private void write(String root, int znodes) throws Exception {
-        try (StockClient client = StockClient.connect(source.start())) {
-            Flood.create(client.zk(), root, znodes);
-        }
+        Flood.createThrough(source.start().members(), root, znodes);
         TreeImage _ = Agreement.assertSameTrees(source);
     }
 

@@ -9,7 +9,6 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.healing.Fault.Target;
 import io.quorate.harness.Eventually;
@@ -131,9 +130,7 @@ final class TwoCopiesTest {
     private static TreeImage writeWithoutTheThird(Ensemble ensemble) throws Exception {
         ensemble.start().member(3).stop();
         ensemble.awaitServing();
-        try (StockClient client = StockClient.connect(ensemble.running())) {
-            Flood.create(client.zk(), "/acknowledged", 40);
-        }
+        Flood.createThrough(ensemble.running(), "/acknowledged", 40);
         TreeImage image = Agreement.assertSameTrees(ensemble);
         // After a kill, a log that has lost only its last second looks like one that is complete.
         ensemble.stop();

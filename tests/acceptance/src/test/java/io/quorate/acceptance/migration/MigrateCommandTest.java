@@ -3,8 +3,6 @@ package io.quorate.acceptance.migration;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
@@ -61,9 +59,7 @@ final class MigrateCommandTest {
             assertThat(migrate(plan, "--back", "--yes").succeeded())
                     .endsWith("Done: all 3 servers are Apache ZooKeeper.\n");
             writing.awaitProgress();
-            writing.pause();
-            TreeImage image = Agreement.assertSameTrees(ensemble);
-            writing.verify(image);
+            writing.pauseAndVerify(ensemble);
         }
         assertThat(Path.of(plan + ".state")).doesNotExist();
     }

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.mixed;
 
+import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -100,8 +100,7 @@ final class ClientFeatures {
                         Op.create(root + "/m", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                         Op.check(root, 1))))
                 .hasSize(3);
-        assertThatThrownBy(() -> zk.multi(List.of(Op.setData(root, null, 1), Op.check(root, 7))))
-                .isInstanceOf(KeeperException.BadVersionException.class);
+        assertFails(Code.BADVERSION, () -> zk.multi(List.of(Op.setData(root, null, 1), Op.check(root, 7))));
         zk.delete(root + "/s-0000000000", 0);
         assertThat(zk.setACL(root + "/m", Ids.READ_ACL_UNSAFE, 0).getAversion()).isEqualTo(1);
         pair.reader.sync(root);
@@ -195,8 +194,7 @@ final class ClientFeatures {
             atEachServer(ensemble, other -> {
                 other.zk().sync(path);
                 assertThat(other.zk().getData(path, false, null)).isEmpty();
-                assertThatThrownBy(() -> other.zk().setData(path, new byte[0], -1))
-                        .isInstanceOf(KeeperException.NoAuthException.class);
+                assertFails(Code.NOAUTH, () -> other.zk().setData(path, new byte[0], -1));
                 other.zk().addAuthInfo("digest", "lena:secret".getBytes(UTF_8));
                 Stat _ = other.zk().setData(path, new byte[0], -1);
             });
@@ -252,13 +250,13 @@ final class ClientFeatures {
                 "the leader has counted all three",
                 () -> new String(leader.getData(quota + "/zookeeper_stats", false, null), UTF_8)
                         .equals("count=3,bytes=6"));
-        assertThatThrownBy(() -> put(zk, top + "/c", "")).isInstanceOf(KeeperException.QuotaExceededException.class);
-        assertThatThrownBy(() -> zk.setData(top + "/a", new byte[9], 77))
-                .isInstanceOf(KeeperException.QuotaExceededException.class);
-        assertThatThrownBy(() -> zk.multi(List.of(
+        assertFails(Code.QUOTAEXCEEDED, () -> put(zk, top + "/c", ""));
+        assertFails(Code.QUOTAEXCEEDED, () -> zk.setData(top + "/a", new byte[9], 77));
+        assertFails(
+                Code.QUOTAEXCEEDED,
+                () -> zk.multi(List.of(
                         Op.setData(top + "/b", new byte[4], -1),
-                        Op.create(top + "/c", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))))
-                .isInstanceOf(KeeperException.QuotaExceededException.class);
+                        Op.create(top + "/c", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))));
         Stat _ = zk.setData(top + "/a", new byte[6], -1);
         zk.delete(top + "/b", -1);
         assertThat(zk.getData(quota + "/zookeeper_stats", false, null))

@@ -148,9 +148,7 @@ final class MonitoringRepliesTest {
             ensemble.start();
             Member leader = ensemble.member(1);
             leader.awaitAdminServer();
-            try (StockClient client = StockClient.connect(ensemble.member(2))) {
-                work(client.zk());
-            }
+            work(ensemble.member(2));
             told.add(page(leader, "/observers"));
             assertThat(leader.page("/commands/obsr"))
                     .contains("\"synced_observers\" : 1", "\"sid\" : 2")
@@ -166,9 +164,7 @@ final class MonitoringRepliesTest {
         List<Set<String>> told = new ArrayList<>();
         for (Flavor flavor : List.of(APACHE, QUORATE)) {
             Member member = ensemble(flavor).start().member(1);
-            try (StockClient client = StockClient.connect(member)) {
-                work(client.zk());
-            }
+            work(member);
             told.add(member.ask("mntr")
                     .lines()
                     .filter(line -> line.contains("_app_") && line.contains("_per_namespace"))
@@ -181,9 +177,7 @@ final class MonitoringRepliesTest {
     void aDashboardForZooKeeperFindsAllThatItAsksFor() throws Exception {
         Member leader = ensemble(QUORATE, QUORATE, QUORATE).startLedBy(3).member(3);
         leader.awaitAdminServer();
-        try (StockClient client = StockClient.connect(leader)) {
-            work(client.zk());
-        }
+        work(leader);
         Set<String> names = leader.page("/metrics")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
@@ -197,9 +191,7 @@ final class MonitoringRepliesTest {
     void quantilesForgetWhatIsOlderThanAboutAMinute() throws Exception {
         Member member = ensemble(QUORATE).start().member(1);
         member.awaitAdminServer();
-        try (StockClient client = StockClient.connect(member)) {
-            work(client.zk());
-        }
+        work(member);
         String quiet = "\nupdatelatency{quantile=\"0.99\"} NaN\n";
         assertThat(member.page("/metrics")).doesNotContain(quiet);
         Eventually.holds(
@@ -208,16 +200,19 @@ final class MonitoringRepliesTest {
                 () -> member.page("/metrics").contains(quiet));
     }
 
-    private static void work(ZooKeeper client) throws Exception {
-        String _ = client.create("/app", new byte[5], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        String _ = client.create("/app/child", new byte[20], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        Stat _ = client.setData("/app", new byte[50], -1);
-        byte[] _ = client.getData("/app", false, null);
-        List<String> _ = client.getChildren("/app", false);
-        assertThat(client.exists("/app/child", false)).isNotNull();
-        assertThat(client.exists("/app/none", false)).isNull();
-        List<OpResult> _ = client.multi(List.of(Op.getData("/app"), Op.getChildren("/app")));
-        List<OpResult> _ = client.multi(List.of(Op.setData("/app", new byte[7], -1), Op.delete("/app/child", -1)));
+    private static void work(Member server) throws Exception {
+        try (StockClient session = StockClient.connect(server)) {
+            ZooKeeper client = session.zk();
+            String _ = client.create("/app", new byte[5], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            String _ = client.create("/app/child", new byte[20], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            Stat _ = client.setData("/app", new byte[50], -1);
+            byte[] _ = client.getData("/app", false, null);
+            List<String> _ = client.getChildren("/app", false);
+            assertThat(client.exists("/app/child", false)).isNotNull();
+            assertThat(client.exists("/app/none", false)).isNull();
+            List<OpResult> _ = client.multi(List.of(Op.getData("/app"), Op.getChildren("/app")));
+            List<OpResult> _ = client.multi(List.of(Op.setData("/app", new byte[7], -1), Op.delete("/app/child", -1)));
+        }
     }
 
     private static void compare(Member apache, Member quorate) throws Exception {

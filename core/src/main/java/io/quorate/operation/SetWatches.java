@@ -95,8 +95,8 @@ final class SetWatches {
         Watches persistentOnly = context.watches().emptyCopy();
         addPersistentWatches(persistentOnly);
         for (Change change : missed) {
-            WatchTrigger.fire(change, persistentOnly, (ignored, type, path, acl) -> {
-                if (context.settings().allows(acl, Acl.READ, caller.identities())) {
+            persistentOnly.fire(change.type(), change.path(), (ignored, type, path) -> {
+                if (context.settings().allows(change.aclFor(type), Acl.READ, caller.identities())) {
                     missedEvents.add(new ServerMessage.Notification(type, path, Zxid.UNKNOWN));
                 }
             });

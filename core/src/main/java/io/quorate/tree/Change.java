@@ -8,4 +8,9 @@ import java.util.List;
 /// `acl`, or by `parentAcl` for a child watch on the parent. `parentAcl` is empty for the root.
 ///
 /// @param type CREATED, DELETED or DATA_CHANGED
-public record Change(EventType type, String path, List<Acl> acl, List<Acl> parentAcl) {}
+public record Change(EventType type, String path, List<Acl> acl, List<Acl> parentAcl) {
+    /// The ACL that guards `event`, one of the events that this change triggers.
+    public List<Acl> aclFor(EventType event) {
+        return event == EventType.CHILDREN_CHANGED ? parentAcl : acl;
+    }
+}

@@ -143,8 +143,8 @@ class OperationsAgainstZooKeeperTest {
     private List<Notification> fireWatches() {
         List<Notification> notifications = new ArrayList<>();
         for (Change change : ours.lastChanges) {
-            WatchTrigger.fire(change, ours.watches, (_, type, path, acl) -> {
-                if (AuthSettings.DEFAULT.allows(acl, Acl.READ, identities)) {
+            ours.watches.fire(change.type(), change.path(), (_, type, path) -> {
+                if (AuthSettings.DEFAULT.allows(change.aclFor(type), Acl.READ, identities)) {
                     notifications.add(new Notification(type, path, ours.zxid()));
                 }
             });

@@ -5,7 +5,6 @@ import io.quorate.model.EventType;
 import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.operation.WatchTrigger;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
@@ -184,9 +183,9 @@ final class ConnectedClients {
             return;
         }
         List<ServerMessage.Notification> created = new ArrayList<>(2);
-        WatchTrigger.fire(change, watches, (watcher, type, path, acl) -> {
+        watches.fire(change.type(), change.path(), (watcher, type, path) -> {
             Client client = byConnection.get(new ConnectionId(watcher));
-            if (client != null && settings.auth().allows(acl, Acl.READ, client.identities())) {
+            if (client != null && settings.auth().allows(change.aclFor(type), Acl.READ, client.identities())) {
                 send(client, sharedNotification(created, type, path, zxid));
             }
         });

@@ -27,18 +27,6 @@ public record ReadContext(
         int maxTxnBytes,
         ReadSettings limits) {
 
-    /// Creates a context with default sizes, no change history and no virtual znodes.
-    public ReadContext(Tree tree, Watches watches, AuthSettings settings) {
-        this(
-                tree,
-                watches,
-                new RecentChanges(0, tree.zxid()),
-                settings,
-                FeatureNodes.NONE,
-                WriteContext.DEFAULT_MAX_TXN_BYTES,
-                ReadSettings.DEFAULT);
-    }
-
     /// Returns the real or virtual znode at `path`, or null. As in ZooKeeper, an empty path means the root.
     @Nullable
     Znode find(String path) {

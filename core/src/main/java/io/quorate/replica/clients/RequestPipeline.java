@@ -8,7 +8,6 @@ import io.quorate.model.Zxid;
 import io.quorate.operation.EagerAclCheck;
 import io.quorate.operation.Extensions;
 import io.quorate.operation.Operations;
-import io.quorate.operation.ReadContext;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
@@ -397,8 +396,7 @@ public final class RequestPipeline {
         return auth.eager()
                 && leader.isRemote()
                 && client.queue().isEmpty()
-                && EagerAclCheck.rejects(
-                        request, client.caller(), new ReadContext(history.tree(), clients.watches(), auth));
+                && EagerAclCheck.rejects(request, client.caller(), history.tree(), auth);
     }
 
     /// Sends the request to the leader if local state cannot answer it.

@@ -45,31 +45,6 @@ public record Recovered(
         public static final Replayed NOTHING = new Replayed(0, 0);
     }
 
-    /// The state of a server that has recorded no progress.
-    public Recovered(
-            Tree tree,
-            List<LoggedTxn> recent,
-            long acceptedEpoch,
-            long currentEpoch,
-            Rejoin rejoin,
-            boolean declaredNew,
-            Replayed replayed,
-            Map<ServerId, Integer> peerTxnLimits,
-            Roster roster) {
-        this(
-                tree,
-                recent,
-                acceptedEpoch,
-                currentEpoch,
-                rejoin,
-                declaredNew,
-                replayed,
-                peerTxnLimits,
-                roster,
-                Progress.NONE,
-                true);
-    }
-
     /// The state of a server that knows nothing about the ensemble's past.
     public Recovered(Tree tree, List<LoggedTxn> recent, long acceptedEpoch, long currentEpoch, boolean mayVote) {
         this(
@@ -81,7 +56,9 @@ public record Recovered(
                 false,
                 Replayed.NOTHING,
                 Map.of(),
-                Roster.EMPTY);
+                Roster.EMPTY,
+                Progress.NONE,
+                true);
     }
 
     public boolean mayVote() {

@@ -159,7 +159,17 @@ final class TestDisk {
         Recovered.Replayed none = Recovered.Replayed.NOTHING;
         if (isDamaged) {
             return new Recovered(
-                    Tree.initial(), List.of(), acceptedEpoch, 0, Rejoin.DAMAGED, false, none, peerTxnLimits, roster);
+                    Tree.initial(),
+                    List.of(),
+                    acceptedEpoch,
+                    0,
+                    Rejoin.DAMAGED,
+                    false,
+                    none,
+                    peerTxnLimits,
+                    roster,
+                    Progress.NONE,
+                    true);
         }
         Rejoin reason = mayVote ? rejoin : Rejoin.EMPTY;
         return new Recovered(

@@ -3,6 +3,7 @@ package io.quorate.test.server;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -37,7 +38,9 @@ final class MemoryDisk implements ServerDisk {
                 false,
                 Recovered.Replayed.NOTHING,
                 peerTxnLimits,
-                roster);
+                roster,
+                Progress.NONE,
+                true);
     }
 
     @Override

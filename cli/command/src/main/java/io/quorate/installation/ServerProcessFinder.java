@@ -4,7 +4,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -27,7 +27,7 @@ public final class ServerProcessFinder {
 
     /// Describes the server, as part of a sentence; empty if none was found.
     public static Optional<String> of(ConfiguredServer configured) {
-        if (configured.folders().stream().anyMatch(folder -> isLocked(Inspection.lockFile(folder)))) {
+        if (configured.folders().stream().anyMatch(folder -> isLocked(folder.resolve(DataDirectory.LOCK)))) {
             return Optional.of("a server of Quorate");
         }
         return process(configured).map(process -> "process " + process.pid()).or(() -> byPort(configured));

@@ -2,6 +2,7 @@ package io.quorate.console;
 
 import io.quorate.admin.Fields;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ record BackupPage(ServerConfig config) {
             String name = String.valueOf(path.getFileName());
             String kind = Inspection.isSnapshot(name)
                     ? "snapshot"
-                    : Inspection.isLog(name) ? "log" : Inspection.isReplaced(name) ? "replaced" : null;
+                    : Inspection.isLog(name) ? "log" : SnapshotInstallation.isReplaced(name) ? "replaced" : null;
             if (kind == null) {
                 return null;
             }

@@ -193,7 +193,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                 || isSnapshot(name)
                 || name.startsWith(DataDirectory.UNFINISHED_PREFIX)
                 || isInstallation(name)
-                || isReplaced(name)
+                || SnapshotInstallation.isReplaced(name)
                 || SetAside.isSetAside(name)
                 || List.of(
                                 EpochFiles.ACCEPTED,
@@ -221,16 +221,6 @@ public record Inspection(Disk disk, int maxRecordBytes) {
 
     public static boolean isSnapshot(String name) {
         return name.startsWith(SnapshotFile.PREFIX);
-    }
-
-    /// Whether `name` is an old file that was kept when an operator restored a snapshot.
-    public static boolean isReplaced(String name) {
-        return SnapshotInstallation.isReplaced(name);
-    }
-
-    /// The file that a running Quorate server locks.
-    public static Path lockFile(Path directory) {
-        return directory.resolve(DataDirectory.LOCK);
     }
 
     /// Writes one of the epochs durably, as a server would.

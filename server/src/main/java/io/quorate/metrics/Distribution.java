@@ -92,19 +92,7 @@ public final class Distribution {
     }
 
     /// The count of each value at one moment. It takes 16 bytes per distinct value, while a histogram takes 26 KB.
-    public static final class Baseline {
-        private final long[] numbers;
-        private final long[] counts;
-        private final long count;
-        private final long sum;
-
-        private Baseline(long[] numbers, long[] counts, long count, long sum) {
-            this.numbers = numbers;
-            this.counts = counts;
-            this.count = count;
-            this.sum = sum;
-        }
-    }
+    public record Baseline(long[] numbers, long[] counts, long count, long sum) {}
 
     /// Returns how many values are at most `limit`.
     public long countUpTo(long limit) {

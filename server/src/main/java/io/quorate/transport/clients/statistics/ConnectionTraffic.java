@@ -31,7 +31,7 @@ public final class ConnectionTraffic {
 
     private long received;
     private long sent;
-    private final LatencyStats latencies = new LatencyStats();
+    private LatencyStats latencies = new LatencyStats();
     private @Nullable OpCode lastOp;
     private int lastXid;
     private long lastZxid;
@@ -146,7 +146,7 @@ public final class ConnectionTraffic {
     public void reset() {
         received = 0;
         sent = 0;
-        latencies.reset();
+        latencies = new LatencyStats();
         lastOp = null;
         lastXid = 0;
         lastZxid = 0;

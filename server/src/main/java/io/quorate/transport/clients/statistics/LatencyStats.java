@@ -16,13 +16,6 @@ final class LatencyStats {
         count++;
     }
 
-    void reset() {
-        count = 0;
-        sumNanos = 0;
-        minNanos = 0;
-        maxNanos = 0;
-    }
-
     Connections.Latency latency() {
         return new Connections.Latency(
                 TimeUnit.NANOSECONDS.toMillis(minNanos),

@@ -9,8 +9,6 @@ public final class Invariant {
 
     /// Thrown when an invariant does not hold. The process must end.
     public static final class ViolationException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private ViolationException(String message) {
             super(message);
         }

@@ -3,8 +3,6 @@ package io.quorate.protocol;
 /// Thrown when input cannot be decoded. The message names the field, its position, its value, and what was
 /// expected.
 public final class MalformedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public MalformedException(String message) {
         super(message);
     }

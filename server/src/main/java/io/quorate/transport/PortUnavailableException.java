@@ -4,8 +4,6 @@ import java.net.InetSocketAddress;
 
 /// A required port cannot be bound. The message is one sentence for the operator.
 public final class PortUnavailableException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /// @param purpose what the port is for: `clients`, `learners`, `elections`
     PortUnavailableException(String purpose, InetSocketAddress address, Throwable cause) {
         super("Cannot listen for %s on %s: %s".formatted(purpose, address, reason(address, cause)), cause);

@@ -2,8 +2,6 @@ package io.quorate.zab.quorum;
 
 /// An ensemble configuration cannot be parsed. The message states what is wrong and what was expected.
 public final class MalformedConfigException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public MalformedConfigException(String message) {
         super(message);
     }

@@ -17,8 +17,6 @@ public final class MembershipChange {
 
     /// The reconfig request is rejected with an error code.
     public static final class Refused extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final ErrorCode error;
 
         public Refused(ErrorCode error, String reason) {

@@ -119,10 +119,8 @@ public record ConfigText(
 
     /// Intercepts each entry that {@link Properties#load} parses, to detect repeated keys.
     private static final class Collector extends Properties {
-        private static final long serialVersionUID = 1L;
-
-        private final transient SortedMap<String, String> entries = new TreeMap<>();
-        private final transient List<String> repeated = new ArrayList<>();
+        private final SortedMap<String, String> entries = new TreeMap<>();
+        private final List<String> repeated = new ArrayList<>();
 
         static Collector of(String text) throws InvalidConfigException {
             Collector collector = new Collector();

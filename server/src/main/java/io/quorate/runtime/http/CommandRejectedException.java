@@ -2,8 +2,6 @@ package io.quorate.runtime.http;
 
 /// Rejects an HTTP command with a status code and a message for the caller.
 final class CommandRejectedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
 
     CommandRejectedException(int status, String message) {

@@ -2,8 +2,6 @@ package io.quorate.runtime.lifecycle;
 
 /// A part of the server cannot start. `Server.start` converts it to the `StartFailedException` of its API.
 public final class ComponentStartException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final FailureKind kind;
     private final Exception reason;
 

@@ -65,8 +65,6 @@ public interface LocalServer {
 
     /// The server has replied with an error.
     final class RejectedException extends IOException {
-        private static final long serialVersionUID = 1;
-
         private final int code;
 
         public RejectedException(int code) {

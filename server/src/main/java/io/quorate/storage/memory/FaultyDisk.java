@@ -68,8 +68,6 @@ public final class FaultyDisk implements Disk {
 
     /// The process that uses the disk has died during an operation.
     public abstract static sealed class Stopped extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private Stopped(String message) {
             super(message, null, false, false);
         }
@@ -77,8 +75,6 @@ public final class FaultyDisk implements Disk {
 
     /// The machine lost power. {@link FaultyDisk#crash} decides which unsynced data survives.
     public static final class PowerLost extends Stopped {
-        private static final long serialVersionUID = 1L;
-
         PowerLost() {
             super("power lost");
         }
@@ -86,8 +82,6 @@ public final class FaultyDisk implements Disk {
 
     /// Only the process died, so all its writes remain in the page cache.
     public static final class ProcessKilled extends Stopped {
-        private static final long serialVersionUID = 1L;
-
         ProcessKilled() {
             super("process killed");
         }

@@ -2,8 +2,6 @@ package io.quorate.transport.tls;
 
 /// A key store or a trust store cannot be used. The message names the file and the cause, for the operator.
 public final class UnusableKeysException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     UnusableKeysException(String message, Exception cause) {
         super(message, cause);
     }

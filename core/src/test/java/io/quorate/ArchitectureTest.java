@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 final class ArchitectureTest {
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            // ZooKeeper's own server, which is only a test fixture.
-            .withImportOption(location -> !location.contains("io/quorate/apache"))
+            // Test fixtures: ZooKeeper's own server, and what that uses.
+            .withImportOption(location -> !location.contains("io/quorate/apache") && !location.contains("io/quorate/harness"))
             .importPackages("io.quorate");
 
     private static final Set<String> PURE_PACKAGES = Set.of(

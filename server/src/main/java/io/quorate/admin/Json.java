@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -19,9 +20,18 @@ public final class Json {
     private Json() {}
 
     public static String of(Fields fields) {
+        return text(fields, new DefaultPrettyPrinter());
+    }
+
+    /// The same on one line, without blanks.
+    public static String line(Fields fields) {
+        return text(fields, null);
+    }
+
+    private static String text(Fields fields, @Nullable PrettyPrinter layout) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(text)) {
-            generator.setPrettyPrinter(new DefaultPrettyPrinter());
+            generator.setPrettyPrinter(layout);
             write(generator, fields);
         } catch (IOException e) {
             throw new UncheckedIOException("writing to a string failed", e);

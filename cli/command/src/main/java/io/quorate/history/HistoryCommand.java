@@ -1,5 +1,6 @@
 package io.quorate.history;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.DataDirectoryOptions;
 import io.quorate.command.PrintableText;
 import io.quorate.command.Subcommand;
@@ -75,27 +76,26 @@ public final class HistoryCommand extends Subcommand {
     }
 
     private static String json(ZnodeChange change) {
-        return JsonLine.line(line -> {
-            line.text("time", ZnodeChangeText.time(change.header().timeMillis()));
-            line.text("zxid", change.header().zxid().toString());
-            line.text("session", change.header().session().toString());
-            line.text("path", change.path());
-            line.text("what", change.description());
-            data(line, "before", change.before());
-            data(line, "after", change.after());
-            line.text("detail", change.detail());
-        });
+        Fields line = new Fields()
+                .with("time", ZnodeChangeText.time(change.header().timeMillis()))
+                .with("zxid", change.header().zxid())
+                .with("session", change.header().session())
+                .with("path", change.path())
+                .with("what", change.description());
+        data(line, "before", change.before());
+        data(line, "after", change.after());
+        return JsonLine.of(line.with("detail", change.detail()));
     }
 
     /// As text if possible, else in Base64 under a name that says so. Text with tabs or line ends is in both forms:
     /// programs for 0.1.0 expect Base64, those for 0.2.0 text.
-    private static void data(JsonLine line, String name, byte @Nullable [] data) throws IOException {
+    private static void data(Fields line, String name, byte @Nullable [] data) {
         String text = data == null ? null : ZnodeChangeText.text(data);
         if (data == null || text != null) {
-            line.text(name, text);
+            line.with(name, text);
         }
         if (data != null && (text == null || text.chars().anyMatch(Character::isISOControl))) {
-            line.text(name + "_base64", Base64.getEncoder().encodeToString(data));
+            line.with(name + "_base64", Base64.getEncoder().encodeToString(data));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.admin.Fields;
 import io.quorate.ensemble.StopCheck;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -7,7 +8,6 @@ import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict.Answer;
 import io.quorate.shell.format.JsonLine;
 import java.util.Locale;
-import java.util.OptionalLong;
 
 /// The output of `status` as JSON objects of one line each, for programs.
 final class StatusJson {
@@ -16,43 +16,31 @@ final class StatusJson {
     /// @param highest the highest zxid of all servers
     static String line(RunningServer server, Zxid highest) {
         ServerStatus status = ServerStatus.of(server);
-        return JsonLine.line(json -> {
-            json.text("server", server.name());
-            json.text("state", status.state().name());
-            json.bool("serving", status.state().serving());
-            if (status.zxid().isPresent()) {
-                json.text("zxid", status.zxid().get().toString());
-                json.bool("latest", status.zxid().get().equals(highest));
-            }
-            if (status.connections().isPresent()) {
-                json.number("connections", status.connections().getAsLong());
-            }
-            OptionalLong outstanding = server.outstanding();
-            if (outstanding.isPresent()) {
-                json.number("outstanding", outstanding.getAsLong());
-            }
-            // The version of a server that serves, else the reason why it does not.
-            if (!status.remark().isEmpty()) {
-                json.text(server.isServing() ? "version" : "reason", status.remark());
-            }
-        });
+        Fields json = new Fields()
+                .with("server", server.name())
+                .with("state", status.state().name())
+                .with("serving", status.state().serving());
+        status.zxid().ifPresent(zxid -> json.with("zxid", zxid).with("latest", zxid.equals(highest)));
+        status.connections().ifPresent(count -> json.with("connections", count));
+        server.outstanding().ifPresent(count -> json.with("outstanding", count));
+        // The version of a server that serves, else the reason why it does not.
+        if (!status.remark().isEmpty()) {
+            json.with(server.isServing() ? "version" : "reason", status.remark());
+        }
+        return JsonLine.of(json);
     }
 
     /// With the fields of the HTTP route `/can-stop`.
     static String line(StopCheck check) {
-        return JsonLine.line(json -> {
-            if (check.answer() == Answer.UNKNOWN) {
-                json.text("can_stop", null);
-            } else {
-                json.bool("can_stop", check.answer() == Answer.YES);
-            }
-            json.text("verdict", check.answer().name().toLowerCase(Locale.ROOT));
-            json.text("reason", check.reason());
-            ServerId server = check.server();
-            if (server != null) {
-                json.number("server_id", server.value());
-            }
-            json.list("in_sync", check.inSync().stream().map(ServerId::value).toList());
-        });
+        Fields json = new Fields()
+                .with("can_stop", check.answer() == Answer.UNKNOWN ? null : check.answer() == Answer.YES)
+                .with("verdict", check.answer().name().toLowerCase(Locale.ROOT))
+                .with("reason", check.reason());
+        ServerId server = check.server();
+        if (server != null) {
+            json.with("server_id", server.value());
+        }
+        return JsonLine.of(json.with(
+                "in_sync", check.inSync().stream().map(ServerId::value).toList()));
     }
 }

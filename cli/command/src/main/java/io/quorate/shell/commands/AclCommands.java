@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
@@ -9,6 +10,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
@@ -67,7 +69,10 @@ final class AclCommands {
         Failures.forEachPath(arguments, shell, path -> {
             Response.AclAndStat found = shell.await(shell.client().getAcl(path));
             if (shell.printsJson()) {
-                shell.say(json -> json.text("path", path).acl(found.acl()).stat(found.stat()));
+                shell.say(new Fields()
+                        .with("path", path)
+                        .with("acl", JsonLine.acl(found.acl()))
+                        .with("stat", JsonLine.stat(found.stat())));
                 return;
             }
             Output output = new Output(shell);
@@ -88,9 +93,7 @@ final class AclCommands {
         } else {
             Stat stat = shell.await(shell.client().setAcl(path, acl, arguments.version()));
             Output output = new Output(shell);
-            output.changed(
-                    "Changed the ACL of " + path,
-                    json -> json.text("path", path).stat(stat));
+            output.changed("Changed the ACL of " + path, JsonLine.znode(path, stat));
             if (arguments.has("s")) {
                 output.stat(path, stat);
             }
@@ -139,7 +142,7 @@ final class AclCommands {
         new Output(shell)
                 .done(
                         "Changed the ACL of " + Sentences.count(changed[0], "znode"),
-                        json -> json.text("path", top).number("changed", changed[0]));
+                        new Fields().with("path", top).with("changed", changed[0]));
     }
 
     private static void refused(String path, RequestException e, Omissions omissions) {
@@ -172,13 +175,16 @@ final class AclCommands {
                             e)
                     : e;
         }
-        new Output(shell).changed("Logged in", json -> json.text("scheme", scheme));
+        new Output(shell).changed("Logged in", new Fields().with("scheme", scheme));
     }
 
     private static void whoAmI(Arguments arguments, ShellSession shell) throws InterruptedException {
         List<Identity> identities = shell.await(shell.client().whoAmI());
         if (shell.printsJson()) {
-            shell.say(json -> json.identities(identities));
+            shell.say(new Fields()
+                    .with(
+                            "identities",
+                            identities.stream().map(JsonLine::identity).toList()));
             return;
         }
         if (shell.isZkCli()) {

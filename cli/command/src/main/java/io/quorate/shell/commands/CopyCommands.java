@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
@@ -61,10 +62,11 @@ final class CopyCommands {
             new Output(shell)
                     .done(
                             "Copied " + copied.text(),
-                            json -> json.text("from", from.toString())
-                                    .text("to", to.toString())
-                                    .number("copied", copied.znodes())
-                                    .number("ephemerals", copied.ephemerals()));
+                            new Fields()
+                                    .with("from", from.toString())
+                                    .with("to", to.toString())
+                                    .with("copied", copied.znodes())
+                                    .with("ephemerals", copied.ephemerals()));
         }
     }
 
@@ -137,7 +139,7 @@ final class CopyCommands {
         new Output(shell)
                 .done(
                         "Moved " + Sentences.count(copies.size(), "znode"),
-                        json -> json.text("from", from).text("to", to).number("moved", copies.size()));
+                        new Fields().with("from", from).with("to", to).with("moved", copies.size()));
     }
 
     /// Every parent before its children.

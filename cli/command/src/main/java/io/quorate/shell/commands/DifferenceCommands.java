@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
@@ -65,7 +66,7 @@ final class DifferenceCommands {
                     String path = ZnodePaths.moved(pair.below(), "/", here);
                     output.result(
                             difference.replace("@", path),
-                            json -> json.text("path", path).text("difference", difference.replace(" @", "")));
+                            new Fields().with("path", path).with("difference", difference.replace(" @", "")));
                 }
             }
         }
@@ -109,9 +110,10 @@ final class DifferenceCommands {
                     .done(
                             "Created " + mirroring.created + ", changed " + mirroring.changed + ", deleted "
                                     + mirroring.deleted,
-                            json -> json.number("created", mirroring.created)
-                                    .number("changed", mirroring.changed)
-                                    .number("deleted", mirroring.deleted));
+                            new Fields()
+                                    .with("created", mirroring.created)
+                                    .with("changed", mirroring.changed)
+                                    .with("deleted", mirroring.deleted));
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
 import io.quorate.shell.format.FailureText;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
@@ -71,8 +72,7 @@ final class EditCommand {
             throws InterruptedException {
         try {
             Stat stat = shell.await(shell.client().setData(path, data, version));
-            new Output(shell)
-                    .done("Changed " + path, json -> json.text("path", path).stat(stat));
+            new Output(shell).done("Changed " + path, JsonLine.znode(path, stat));
         } catch (RequestException e) {
             if (e.is(Failure.BAD_VERSION)) {
                 throw new CommandException(

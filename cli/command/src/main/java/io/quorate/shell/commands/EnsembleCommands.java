@@ -1,10 +1,12 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.format.StatText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -71,9 +73,10 @@ public final class EnsembleCommands {
             String config = DataText.text(found.data());
             List<String> servers =
                     config.lines().filter(line -> !line.startsWith("version=")).toList();
-            shell.say(json -> json.list("servers", servers)
-                    .text("version", version(config))
-                    .stat(found.stat()));
+            shell.say(new Fields()
+                    .with("servers", servers)
+                    .with("version", version(config))
+                    .with("stat", JsonLine.stat(found.stat())));
             return;
         }
         shell.out().println(text);
@@ -158,7 +161,7 @@ public final class EnsembleCommands {
     private static void sync(Arguments arguments, ShellSession shell) throws InterruptedException {
         try {
             shell.await(shell.client().sync(arguments.path(0)));
-            new Output(shell).result("Sync is OK", json -> json.text("path", arguments.path(0)));
+            new Output(shell).result("Sync is OK", new Fields().with("path", arguments.path(0)));
         } catch (RequestException e) {
             throw new CommandException("Sync has failed. rc=" + e.code());
         }

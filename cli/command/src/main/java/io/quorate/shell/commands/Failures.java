@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
@@ -100,13 +101,11 @@ final class Failures {
         if (shell.isZkCli()) {
             shell.err().println(message);
         } else if (shell.printsJson()) {
-            shell.err().println(JsonLine.line(json -> {
-                json.text("error", error);
-                if (path != null) {
-                    json.text("path", path);
-                }
-                json.text("message", message);
-            }));
+            Fields json = new Fields().with("error", error);
+            if (path != null) {
+                json.with("path", path);
+            }
+            shell.err().println(JsonLine.of(json.with("message", message)));
         } else {
             shell.err().println(PrintableText.lines(message));
         }

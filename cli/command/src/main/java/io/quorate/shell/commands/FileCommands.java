@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.admin.Fields;
 import io.quorate.command.TerminalWriter;
 import io.quorate.shell.commands.CopyCommands.Counts;
 import io.quorate.shell.session.Arguments;
@@ -58,9 +59,10 @@ final class FileCommands {
         } else {
             output.done(
                     text,
-                    json -> json.text("file", file)
-                            .number("exported", exported.znodes())
-                            .number("ephemerals", exported.ephemerals()));
+                    new Fields()
+                            .with("file", file)
+                            .with("exported", exported.znodes())
+                            .with("ephemerals", exported.ephemerals()));
         }
     }
 

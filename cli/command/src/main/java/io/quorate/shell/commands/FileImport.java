@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.Progress;
@@ -92,7 +93,7 @@ final class FileImport {
         new Output(shell)
                 .done(
                         "Imported " + total + " znodes below " + to,
-                        json -> json.text("path", to).number("imported", total));
+                        new Fields().with("path", to).with("imported", total));
     }
 
     private void show(String step, long total) {

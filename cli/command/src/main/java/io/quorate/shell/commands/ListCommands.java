@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
@@ -7,6 +8,7 @@ import io.quorate.command.Ranking;
 import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.format.TimeText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -78,7 +80,8 @@ final class ListCommands {
                 .sorted(arguments.has("r") ? order.reversed() : order)
                 .toList();
         if (shell.printsJson()) {
-            shell.say(json -> json.text("path", path).list("children", names).stat(found.stat()));
+            shell.say(
+                    new Fields().with("path", path).with("children", names).with("stat", JsonLine.stat(found.stat())));
             return;
         }
         Output output = new Output(shell);
@@ -141,7 +144,7 @@ final class ListCommands {
 
     private static void row(String name, SubtreeWalk.Found found, ShellSession shell) {
         if (!found.isReadable()) {
-            new Output(shell).result(ROW.formatted("?", "?", "?", "?", name), json -> json.text("path", found.path()));
+            new Output(shell).result(ROW.formatted("?", "?", "?", "?", name), new Fields().with("path", found.path()));
             return;
         }
         Stat stat = found.stat();
@@ -153,7 +156,7 @@ final class ListCommands {
                                 stat.mtime() == 0 ? "-" : TimeText.of(stat.mtime()),
                                 stat.ephemeralOwner() == 0 ? "-" : "0x" + Long.toHexString(stat.ephemeralOwner()),
                                 name),
-                        json -> json.text("path", found.path()).stat(stat));
+                        JsonLine.znode(found.path(), stat));
     }
 
     /// A walk for a command that prints every path. The top is printed even if it may not be read.

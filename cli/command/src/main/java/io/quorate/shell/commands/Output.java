@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.PrintableText;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
@@ -17,7 +18,7 @@ record Output(ShellSession shell) {
         shell.out().println(shell.isTerminal() ? PrintableText.lines(text) : text);
     }
 
-    void result(String text, JsonLine.Content json) {
+    void result(String text, Fields json) {
         if (shell.printsJson()) {
             shell.say(json);
         } else {
@@ -26,7 +27,7 @@ record Output(ShellSession shell) {
     }
 
     void path(String path) {
-        result(path, json -> json.text("path", path));
+        result(path, new Fields().with("path", path));
     }
 
     void stat(String path, Stat stat) {
@@ -58,12 +59,12 @@ record Output(ShellSession shell) {
         if (shell.isZkCli() && !shell.printsJson()) {
             shell.err().println("Created " + path);
         } else {
-            done("Created " + path, json -> json.text("path", path));
+            done("Created " + path, new Fields().with("path", path));
         }
     }
 
     /// As {@link #done}, for a change after which ZooKeeper's command line prints nothing.
-    void changed(String text, JsonLine.Content json) {
+    void changed(String text, Fields json) {
         if (!shell.isZkCli()) {
             done(text, json);
         }
@@ -77,7 +78,7 @@ record Output(ShellSession shell) {
     }
 
     /// What a command has changed. The text goes to stderr, so that stdout holds results only.
-    void done(String text, JsonLine.Content json) {
+    void done(String text, Fields json) {
         if (shell.printsJson()) {
             shell.say(json);
         } else {
@@ -91,7 +92,7 @@ record Output(ShellSession shell) {
 
     /// On stderr, like an error.
     void warning(String text) {
-        note(shell.printsJson() ? JsonLine.line(json -> json.text("warning", text)) : text);
+        note(shell.printsJson() ? JsonLine.of(new Fields().with("warning", text)) : text);
     }
 
     /// Data as stored. On a terminal control characters are shown as text, and a line end follows.

@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.ConnectString;
 import io.quorate.client.RequestException;
@@ -118,10 +119,11 @@ final class OwnerCommand {
                                 "session  " + session + ", timeout " + timeoutMillis + " ms",
                                 "client   " + owner.address(),
                                 "server   " + server + ", connected since " + TimeText.of(since)),
-                        json -> json.text("session", session)
-                                .text("client", owner.address())
-                                .text("server", server.toString())
-                                .number("connectedSince", since)
-                                .number("timeoutMillis", timeoutMillis));
+                        new Fields()
+                                .with("session", session)
+                                .with("client", owner.address())
+                                .with("server", server.toString())
+                                .with("connectedSince", since)
+                                .with("timeoutMillis", timeoutMillis));
     }
 }

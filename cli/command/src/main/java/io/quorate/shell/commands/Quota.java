@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
@@ -131,7 +132,7 @@ final class Quota {
             new Output(shell)
                     .done(
                             "There is no quota for " + path + ". `setquota` sets one.",
-                            json -> json.text("path", path).text("quota", null));
+                            new Fields().with("path", path).with("quota", null));
             return;
         }
         new Output(shell)
@@ -141,13 +142,14 @@ final class Quota {
                                 path,
                                 "  znodes  " + usage.count() + words(limits.count(), limits.countHardLimit()),
                                 "  bytes   " + usage.bytes() + words(limits.bytes(), limits.byteHardLimit())),
-                        json -> json.text("path", path)
-                                .number("znodes", usage.count())
-                                .number("bytes", usage.bytes())
-                                .number("softZnodes", limits.count())
-                                .number("hardZnodes", limits.countHardLimit())
-                                .number("softBytes", limits.bytes())
-                                .number("hardBytes", limits.byteHardLimit()));
+                        new Fields()
+                                .with("path", path)
+                                .with("znodes", usage.count())
+                                .with("bytes", usage.bytes())
+                                .with("softZnodes", limits.count())
+                                .with("hardZnodes", limits.countHardLimit())
+                                .with("softBytes", limits.bytes())
+                                .with("hardBytes", limits.byteHardLimit()));
     }
 
     /// The limits of a usage, to be printed after it.

@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -74,7 +75,7 @@ final class QuotaCommands {
         Quota quota = new Quota(arguments.path(0), shell);
         boolean existed = flag.isEmpty() ? quota.delete() : quota.unlimit(flag);
         if (shell.printsJson()) {
-            shell.say(json -> json.text("path", arguments.path(0)).number("deleted", existed ? 1 : 0));
+            shell.say(new Fields().with("path", arguments.path(0)).with("deleted", existed ? 1 : 0));
         } else if (!existed) {
             shell.out().println("Quota does not exist for " + arguments.word(0));
         }

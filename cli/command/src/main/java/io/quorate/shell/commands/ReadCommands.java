@@ -1,11 +1,13 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
 import io.quorate.shell.format.DataText;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
@@ -101,8 +103,10 @@ final class ReadCommands {
         byte[] bytes = stored == null ? "null".getBytes(StandardCharsets.UTF_8) : stored;
         byte[] data = arguments.has("z") ? unpacked(path, bytes) : bytes;
         if (shell.printsJson()) {
-            shell.say(json ->
-                    json.text("path", path).data(stored == null ? null : data).stat(stat));
+            shell.say(new Fields()
+                    .with("path", path)
+                    .with(JsonLine.data(stored == null ? null : data))
+                    .with("stat", JsonLine.stat(stat)));
             return;
         }
         Output output = new Output(shell);
@@ -135,7 +139,7 @@ final class ReadCommands {
         Response.Data found = shell.await(shell.client().getData(path, false));
         byte[] data = arguments.has("z") ? unpacked(path, bytes(found)) : bytes(found);
         if (shell.printsJson()) {
-            shell.say(json -> json.text("path", path).data(data));
+            shell.say(new Fields().with("path", path).with(JsonLine.data(data)));
         } else {
             new Output(shell).data(data, false);
         }
@@ -148,7 +152,7 @@ final class ReadCommands {
                 // Fails with the error for a missing znode.
                 var unused = shell.await(shell.client().getData(path, false));
             } else if (shell.printsJson()) {
-                shell.say(json -> json.text("path", path).stat(stat.get()));
+                shell.say(JsonLine.znode(path, stat.get()));
             } else {
                 new Output(shell).stat(path, stat.get());
             }
@@ -160,7 +164,7 @@ final class ReadCommands {
         new Output(shell)
                 .result(
                         Integer.toString(count),
-                        json -> json.text("path", arguments.path(0)).number("count", count));
+                        new Fields().with("path", arguments.path(0)).with("count", count));
     }
 
     private static void getEphemerals(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -169,7 +173,7 @@ final class ReadCommands {
                 .sorted()
                 .toList();
         if (shell.printsJson()) {
-            shell.say(json -> json.list("ephemerals", found));
+            shell.say(new Fields().with("ephemerals", found));
         } else {
             new Output(shell).names(found);
         }

@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
@@ -94,7 +95,7 @@ final class RemoveCommands {
             throw e.is(Failure.BAD_VERSION) ? WriteCommands.otherVersion(path, version, e, client) : e;
         }
         new Output(shell)
-                .changed("Deleted " + path, json -> json.text("path", path).number("deleted", 1));
+                .changed("Deleted " + path, new Fields().with("path", path).with("deleted", 1));
     }
 
     /// The root of a chroot can be deleted, but then the shell has no root.
@@ -140,6 +141,6 @@ final class RemoveCommands {
         new Output(shell)
                 .done(
                         "Deleted " + Sentences.count(deleted, "znode"),
-                        json -> json.text("path", path).number("deleted", deleted));
+                        new Fields().with("path", path).with("deleted", deleted));
     }
 }

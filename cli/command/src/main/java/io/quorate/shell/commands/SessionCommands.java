@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
@@ -59,7 +60,7 @@ public final class SessionCommands {
     private static void history(Arguments arguments, ShellSession shell) {
         Output output = new Output(shell);
         for (String line : shell.history().recent()) {
-            output.result(line, json -> json.text("command", line.replaceFirst("^\\d+ - ", "")));
+            output.result(line, new Fields().with("command", line.replaceFirst("^\\d+ - ", "")));
         }
     }
 
@@ -87,10 +88,11 @@ public final class SessionCommands {
             throw new CommandException("There is no command " + arguments.word(0) + "; `help` lists them all.");
         }
         if (shell.printsJson()) {
-            shell.say(json -> json.text("name", command.name())
-                    .text("usage", command.usage().strip())
-                    .text("meaning", command.meaning())
-                    .list("examples", command.examples()));
+            shell.say(new Fields()
+                    .with("name", command.name())
+                    .with("usage", command.usage().strip())
+                    .with("meaning", command.meaning())
+                    .with("examples", command.examples()));
             return;
         }
         shell.out().println(command.usage());
@@ -104,7 +106,7 @@ public final class SessionCommands {
     }
 
     private static void version(Arguments arguments, ShellSession shell) {
-        new Output(shell).result("ZooKeeper CLI version: " + version(), json -> json.text("version", version()));
+        new Output(shell).result("ZooKeeper CLI version: " + version(), new Fields().with("version", version()));
     }
 
     /// Begins with the compatible version of ZooKeeper, which tools look for.

@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.CreateMode;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
@@ -74,7 +75,7 @@ final class TransactionCommand {
                 .done(
                         "Applied " + Sentences.count(lines.size(), "operation")
                                 + (created.isEmpty() ? "" : ", created " + String.join(" ", created)),
-                        json -> json.number("operations", lines.size()).list("created", created));
+                        new Fields().with("operations", lines.size()).with("created", created));
     }
 
     /// The operation that failed, if only one has the path of the failure.

@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.CommandException;
 import io.quorate.command.Ranking;
 import io.quorate.model.ZnodePath;
@@ -86,7 +87,7 @@ final class TreeCommands {
         void print(Output output) {
             output.result(
                     "%,12d %,12d  %s".formatted(bytes, znodes, path),
-                    json -> json.text("path", path).number("bytes", bytes).number("znodes", znodes));
+                    new Fields().with("path", path).with("bytes", bytes).with("znodes", znodes));
         }
     }
 
@@ -166,7 +167,7 @@ final class TreeCommands {
                     .filter(line -> wanted.matcher(line).find())
                     .forEach(line -> output.result(
                             path + ": " + shortened(line),
-                            json -> json.text("path", path).text("line", line)));
+                            new Fields().with("path", path).with("line", line)));
         }
     }
 

@@ -1,11 +1,13 @@
 package io.quorate.shell.commands;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.PersistentWatch;
 import io.quorate.client.RequestException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchKind;
 import io.quorate.command.CommandException;
 import io.quorate.shell.format.DataText;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
@@ -124,10 +126,11 @@ final class WatchCommands {
         }
         byte[] found = data;
         if (shell.printsJson()) {
-            shell.say(json -> json.text("event", what)
-                    .text("path", path)
-                    .text("zxid", "0x" + Long.toHexString(event.zxid()))
-                    .data(found));
+            shell.say(new Fields()
+                    .with("event", what)
+                    .with("path", path)
+                    .with("zxid", "0x" + Long.toHexString(event.zxid()))
+                    .with(JsonLine.data(found)));
         } else {
             String text = found == null
                     ? ""
@@ -158,7 +161,7 @@ final class WatchCommands {
     private static void printWatches(Arguments arguments, ShellSession shell) {
         if (arguments.count() == 0) {
             String state = shell.printsWatches() ? "on" : "off";
-            new Output(shell).result("printwatches is " + state, json -> json.text("printwatches", state));
+            new Output(shell).result("printwatches is " + state, new Fields().with("printwatches", state));
             return;
         }
         switch (arguments.word(0).toLowerCase(Locale.ROOT)) {

@@ -7,6 +7,7 @@ import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
@@ -151,14 +152,14 @@ final class WriteCommands {
             Response.Data found = shell.await(client.getData(path, false));
             Stat stat =
                     shell.await(client.setData(path, found.data(), found.stat().version()));
-            output.done("Touched " + path, json -> json.text("path", path).stat(stat));
+            output.done("Touched " + path, JsonLine.znode(path, stat));
         } catch (RequestException e) {
             if (!e.is(Failure.NO_NODE)) {
                 throw e;
             }
             Response.Created made =
                     new Znode(path, new byte[0], Acl.OPEN, CreateMode.PERSISTENT, 0).create(false, shell);
-            output.done("Created " + path, json -> json.text("path", path).stat(made.stat()));
+            output.done("Created " + path, JsonLine.znode(path, made.stat()));
         }
     }
 
@@ -178,7 +179,7 @@ final class WriteCommands {
                 stat.mzxid() == stat.czxid()
                         ? "Created " + path
                         : "Changed " + path + ", now version " + stat.version(),
-                json -> json.text("path", path).stat(stat));
+                JsonLine.znode(path, stat));
         if (arguments.has("s")) {
             output.stat(path, stat);
         }

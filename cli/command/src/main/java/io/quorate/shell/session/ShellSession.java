@@ -1,5 +1,6 @@
 package io.quorate.shell.session;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
@@ -89,8 +90,8 @@ public final class ShellSession implements AutoCloseable {
         printsWatches = false;
     }
 
-    public void say(JsonLine.Content content) {
-        out.println(JsonLine.line(content));
+    public void say(Fields json) {
+        out.println(JsonLine.of(json));
     }
 
     /// Whether data are printed exactly as stored, without a line end: bytes written to {@link #out()}.

@@ -1,7 +1,5 @@
 package io.quorate.runtime;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -21,12 +19,7 @@ public record Version(String number, Instant builtAt) {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     public static Version current() {
-        Properties properties = new Properties();
-        try (InputStream stream = Version.class.getResourceAsStream("build.properties")) {
-            properties.load(Objects.requireNonNull(stream, "build.properties is missing from the class path"));
-        } catch (IOException e) {
-            throw new IllegalStateException("build.properties cannot be read from the class path", e);
-        }
+        Properties properties = Resources.properties(Version.class, "build.properties");
         return new Version(
                 Objects.requireNonNull(properties.getProperty("version")),
                 Instant.parse(Objects.requireNonNull(properties.getProperty("time"))));

@@ -2,17 +2,16 @@ package io.quorate.lock;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.quorate.runtime.Resources;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
@@ -28,7 +27,7 @@ record CommandMarks(String id, long limit) {
     private static final long MIN_LIMIT = 1_000_000_000L;
     private static final long MAX_LIMIT = 4_000_000_000L;
     private static final Pattern NO_HARD_LIMIT = Pattern.compile("Max file locks +\\S+ +unlimited");
-    private static final String SCRIPT = script();
+    private static final String SCRIPT = Resources.text(CommandMarks.class, "processes.sh");
 
     static CommandMarks random() {
         return new CommandMarks(
@@ -117,13 +116,5 @@ record CommandMarks(String id, long limit) {
         input.write((id + " " + limit + "\n").getBytes(US_ASCII));
         input.flush();
         return process;
-    }
-
-    private static String script() {
-        try (InputStream in = Objects.requireNonNull(CommandMarks.class.getResourceAsStream("processes.sh"))) {
-            return new String(in.readAllBytes(), US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read processes.sh from the class path", e);
-        }
     }
 }

@@ -1,8 +1,5 @@
 package io.quorate.runtime;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,13 +14,7 @@ final class Commit {
 
     /// Twelve digits, with `-dirty` if the sources were changed; `unknown` if they did not come from Git.
     static String current() {
-        Properties properties = new Properties();
-        try (InputStream stream = Commit.class.getResourceAsStream("commit.properties")) {
-            properties.load(Objects.requireNonNull(stream, "commit.properties is not beside this class"));
-        } catch (IOException e) {
-            throw new IllegalStateException("commit.properties cannot be read from the class path", e);
-        }
-        return of(properties);
+        return of(Resources.properties(Commit.class, "commit.properties"));
     }
 
     /// A value that the build could not fill in is empty, or still a placeholder. Sources from an archive may have

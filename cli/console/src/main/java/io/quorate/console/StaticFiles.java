@@ -1,11 +1,8 @@
 package io.quorate.console;
 
+import io.quorate.runtime.Resources;
 import io.quorate.transport.web.WebResponse;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Map;
-import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /// The static files of the console, and the library that they import.
@@ -31,7 +28,8 @@ final class StaticFiles {
         if (type == null || wanted.contains("..")) {
             return null;
         }
-        byte[] bytes = read(wanted.startsWith(LIBRARY) ? library() + wanted.substring(LIBRARY.length()) : OWN + wanted);
+        String resource = wanted.startsWith(LIBRARY) ? library() + wanted.substring(LIBRARY.length()) : OWN + wanted;
+        byte[] bytes = Resources.find(StaticFiles.class, resource);
         return bytes == null
                 ? null
                 : new WebResponse(
@@ -45,22 +43,9 @@ final class StaticFiles {
                         out -> out.write(bytes));
     }
 
-    private static byte @Nullable [] read(String resource) {
-        try (InputStream in = StaticFiles.class.getResourceAsStream(resource)) {
-            return in == null ? null : in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + resource + " from the class path", e);
-        }
-    }
-
     /// The directory of the library, whose name contains its version.
     private static String library() {
-        Properties about = new Properties();
-        try (InputStream in = StaticFiles.class.getResourceAsStream(ABOUT_LIBRARY)) {
-            about.load(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + ABOUT_LIBRARY, e);
-        }
-        return "/META-INF/resources/webjars/lit-html/" + about.getProperty("version") + "/";
+        String version = Resources.properties(StaticFiles.class, ABOUT_LIBRARY).getProperty("version");
+        return "/META-INF/resources/webjars/lit-html/" + version + "/";
     }
 }

@@ -1,14 +1,9 @@
 package io.quorate.doctor.checks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.quorate.runtime.Resources;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /// The published vulnerabilities of Apache ZooKeeper releases, from the resource file beside this class.
@@ -40,11 +35,7 @@ public record ZooKeeperVulnerabilities(String date, List<Vulnerability> all) {
     }
 
     public static ZooKeeperVulnerabilities read() {
-        try (InputStream in = Objects.requireNonNull(ZooKeeperVulnerabilities.class.getResourceAsStream(FILE), FILE)) {
-            return parse(new String(in.readAllBytes(), UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return parse(Resources.text(ZooKeeperVulnerabilities.class, FILE));
     }
 
     /// @param text as in the file: the date, then a line for each number; lines with a `#` are comments

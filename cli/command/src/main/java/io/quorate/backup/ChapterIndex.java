@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.model.Zxid;
-import io.quorate.storage.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,13 +86,6 @@ record ChapterIndex(@Nullable Span span, boolean confirmed, List<Long> servers) 
                         + span.last() + "\nuntil=" + Instant.ofEpochMilli(span.untilMillis()) + "\n";
         text += "confirmed=" + confirmed + "\nservers="
                 + servers.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\n";
-        byte[] bytes = text.getBytes(ISO_8859_1);
-        Path unfinished = chapter.resolve("unfinished-" + NAME);
-        try (Disk.Output out = Chapter.DISK.create(unfinished)) {
-            out.write(bytes, 0, bytes.length);
-            out.sync();
-        }
-        Chapter.DISK.rename(unfinished, chapter.resolve(NAME));
-        Chapter.DISK.syncDirectory(chapter);
+        Chapter.DISK.replace(chapter.resolve(NAME), chapter.resolve("unfinished-" + NAME), text.getBytes(ISO_8859_1));
     }
 }

@@ -13,7 +13,6 @@ import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves the console: its files, and below `api/` the data that they request.
@@ -32,17 +31,16 @@ final class Console implements ConsolePages {
     private final LeaderChange leader;
     private final ServerConfig config;
 
-    /// @param clients the client address of this server: `host:port`
-    Console(LiveServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config) {
-        this.events = events;
+    Console(LiveServerStats stats) {
+        this.config = stats.config();
+        this.events = stats.recentEvents();
         this.ensemble = new EnsemblePage(stats, config);
-        this.visitors = new VisitorSessions(stats, clients, config);
+        this.visitors = new VisitorSessions(stats, config);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
         this.backups = new BackupPage(config);
         this.leader = new LeaderChange(stats, visitors);
-        this.config = config;
         this.samples = new Sampler(stats);
         samples.start();
     }

@@ -7,6 +7,6 @@ import io.quorate.runtime.monitoring.LiveServerStats;
 public final class ConsoleProvider implements ConsolePages.Provider {
     @Override
     public ConsolePages open(LiveServerStats stats) {
-        return new Console(stats, stats.recentEvents(), stats::clientAddress, stats.config());
+        return new Console(stats);
     }
 }

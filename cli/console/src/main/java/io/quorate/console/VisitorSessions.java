@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /// Sessions of the console's visitors with this server: one for each user and password, and one for all anonymous
 /// visitors. Idle sessions are closed.
@@ -33,7 +32,6 @@ final class VisitorSessions implements AutoCloseable {
     private static final int MAX_SESSIONS = 32;
 
     private final LiveServerStats server;
-    private final Supplier<String> address;
     private final AuthSettings auth;
     private final Admission admission;
     private final Map<String, VisitorSession> byCredentials = new HashMap<>();
@@ -54,10 +52,8 @@ final class VisitorSessions implements AutoCloseable {
         }
     }
 
-    /// @param address the client address of this server: `host:port`
-    VisitorSessions(LiveServerStats server, Supplier<String> address, ServerConfig config) {
+    VisitorSessions(LiveServerStats server, ServerConfig config) {
         this.server = server;
-        this.address = address;
         this.auth = config.auth();
         this.admission = new Admission(config);
     }
@@ -83,7 +79,8 @@ final class VisitorSessions implements AutoCloseable {
 
     /// By the address from which the console connects to its server, and by the scheme `digest`.
     private List<Identity> identities(String credentials) {
-        String host = ConnectString.parse(address.get()).servers().getFirst().host();
+        String host =
+                ConnectString.parse(server.clientAddress()).servers().getFirst().host();
         List<Identity> identities = new ArrayList<>(List.of(new Identity("ip", host)));
         if (!credentials.isEmpty()
                 && auth.authenticate("digest", credentials.getBytes(StandardCharsets.UTF_8), host)
@@ -143,7 +140,7 @@ final class VisitorSessions implements AutoCloseable {
     }
 
     private ClientSettings settings() {
-        return ClientSettings.of(ConnectString.parse(address.get()))
+        return ClientSettings.of(ConnectString.parse(server.clientAddress()))
                 .withSessionTimeout(SESSION)
                 .withRequestTimeout(TIMEOUT)
                 // Allow read-only servers, so that a visitor can still see the data when the ensemble has no quorum.

@@ -13,8 +13,6 @@ final class JsonReader {
 
     /// The text is not JSON, or not the expected value. The message says where.
     static final class MalformedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MalformedException(String message) {
             super(message, null, false, false);
         }

@@ -5,8 +5,6 @@ import java.io.IOException;
 
 /// A server runs, but its TLS settings and those of this client do not fit. The message says what to do.
 public final class RefusedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final Refusal refusal;
 
     RefusedException(ServerAddress server, Refusal refusal) {

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Why a recipe has given up.
 public final class RecipeFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /// The code if the recipes were closed.
     public static final int CLOSED = 1;
 

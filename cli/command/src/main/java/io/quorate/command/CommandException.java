@@ -3,8 +3,6 @@ package io.quorate.command;
 /// A command cannot do its work. The message is for the user: what is wrong, where, and what to do.
 /// In the shell it is empty if it was printed already.
 public final class CommandException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final int exitCode;
 
     /// With the exit code 1.

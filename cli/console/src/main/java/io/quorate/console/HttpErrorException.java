@@ -5,10 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A request fails with this HTTP status and message.
 final class HttpErrorException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
-    private final transient Fields fields;
+    private final Fields fields;
 
     HttpErrorException(int status, String sentence) {
         this(status, "", sentence);

@@ -22,8 +22,6 @@ public final class ExportReader {
 
     /// A single znode takes more of the file than the reader was allowed to hold.
     public static final class ZnodeTooLargeException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         ZnodeTooLargeException(long maxBytes) {
             super("a znode takes more than " + maxBytes + " bytes of the file");
         }

@@ -144,6 +144,19 @@ final class QuorateShellTest extends AtApacheServer {
     }
 
     @Test
+    void credentialsAreKeptAfterAnInvalidConnectString() throws Exception {
+        Outcome outcome = pipe("""
+                addauth digest me:sesame
+                connect 127.0.0.1:port
+                connect
+                whoami
+                """);
+
+        assertThat(outcome.err()).contains("expected a number from 1 to 65535");
+        assertThat(outcome.out()).contains("digest: me\n");
+    }
+
+    @Test
     void pathsAreRelativeToTheCurrentZnode() throws Exception {
         assertThat(pipe("""
                         create /app one

@@ -196,7 +196,7 @@ public final class ShellSession implements AutoCloseable {
         Client open = client;
         if (style == ShellStyle.QUORATE) {
             if (open == null || open.state() == ConnectionState.EXPIRED) {
-                open = open(servers);
+                open = open(settingsFor(servers));
                 client = open;
             } else if (open.state().isFinal()) {
                 throw new CommandException("There is no session; `connect` opens one.");
@@ -222,7 +222,7 @@ public final class ShellSession implements AutoCloseable {
 
     /// Opens the expected session before the first prompt. If no server answers soon, says so and goes on.
     public void begin() throws InterruptedException {
-        Client open = open(servers);
+        Client open = open(settingsFor(servers));
         client = open;
         try {
             GREETING.await(open, ConnectString.parse(servers));
@@ -235,8 +235,8 @@ public final class ShellSession implements AutoCloseable {
     /// Closes the session, if there is one, and opens another. `quorate shell` first waits for the connection of the
     /// new one, and keeps the old one if no server answers.
     public void connect(String to) throws InterruptedException {
+        ClientSettings wanted = settingsFor(to);
         if (style == ShellStyle.ZOOKEEPER) {
-            ClientSettings wanted = settingsFor(to);
             disconnect();
             servers = to;
             client = Client.open(wanted, this::onEvent);
@@ -248,7 +248,7 @@ public final class ShellSession implements AutoCloseable {
             // Do not send these credentials to other servers.
             credentials.clear();
         }
-        Client next = open(to);
+        Client next = open(wanted);
         try {
             patience.await(next, ConnectString.parse(to));
         } catch (CommandException | InterruptedException e) {
@@ -263,10 +263,10 @@ public final class ShellSession implements AutoCloseable {
         currentZnode = same ? currentZnode : "/";
     }
 
-    private Client open(String to) {
+    private Client open(ClientSettings wanted) {
         EventLines lines = new EventLines(this::server);
         eventLines = lines;
-        Client opened = Client.open(settingsFor(to), event -> printEvent(event, lines));
+        Client opened = Client.open(wanted, event -> printEvent(event, lines));
         for (Credentials each : credentials) {
             // If the server rejects them, the session ends, which is an event.
             CompletableFuture<Void> ignored = each.sendWith(opened);

@@ -148,7 +148,7 @@ public final class ShellMain {
             // If the server rejects them, the session ends, which is an event.
             var unused = Credentials.parse(credentials).sendWith(shell.client());
         }
-        if (options.has(Option.WAIT) && !connected(shell.client(), shell.err())) {
+        if (options.has(Option.WAIT) && !connected(shell.client(), options.timeoutMillis(), shell.err())) {
             return ExitCode.FAILED;
         }
         return options.command().isEmpty() ? interact() : Commands.run(options.command(), shell);
@@ -162,11 +162,12 @@ public final class ShellMain {
                 .withReadOnlyAllowed(options.has(Option.READ_ONLY));
     }
 
-    private boolean connected(Client client, PrintStream err) throws InterruptedException {
-        if (client.awaitConnected(options.timeoutMillis()).isConnected()) {
+    /// Waits for the connection. After the timeout, prints why the attempts that have ended by then have failed.
+    static boolean connected(Client client, int timeoutMillis, PrintStream err) throws InterruptedException {
+        if (client.awaitConnected(timeoutMillis).isConnected()) {
             return true;
         }
-        err.println("No server answered within " + options.timeoutMillis() + " ms: " + client.unanswered());
+        err.println("No server answered within " + timeoutMillis + " ms: " + client.unanswered());
         return false;
     }
 

@@ -1,8 +1,13 @@
 package io.quorate.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
+import io.quorate.client.ConnectString;
+import io.quorate.client.RequestException;
 import io.quorate.command.AtApacheServer;
 import io.quorate.command.ThreeServers;
 import io.quorate.shell.commands.Commands;
@@ -10,7 +15,9 @@ import io.quorate.shell.commands.EnsembleCommands;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,11 +179,29 @@ final class ShellTest extends AtApacheServer {
                             "Connecting to " + dead + "\n",
                             "KeeperErrorCode = ConnectionLoss for / (" + dead + ": Connection refused)\n",
                             1));
+            // On a busy machine, the first attempt may not have ended when the time is over.
+            String timedOut = "No server answered within 300 ms: ";
             assertThat(Outcome.of("-server", dead, "-timeout", "300", "-waitforconnection", "ls", "/"))
-                    .isEqualTo(new Outcome(
-                            "Connecting to " + dead + "\n",
-                            "No server answered within 300 ms: " + dead + ": Connection refused\n",
-                            1));
+                    .isIn(
+                            new Outcome("Connecting to " + dead + "\n", timedOut + dead + ": Connection refused\n", 1),
+                            new Outcome("Connecting to " + dead + "\n", timedOut + "\n", 1));
+        }
+    }
+
+    @Test
+    void aWaitThatTimesOutNamesTheServersThatHaveRefused() throws Exception {
+        try (Socket closed = ThreeServers.closedPort()) {
+            String dead = "127.0.0.1:" + closed.getLocalPort();
+            var err = new ByteArrayOutputStream();
+            try (Client client = Client.open(ClientSettings.of(ConnectString.parse(dead)), ignored -> {})) {
+                // A request fails only after an attempt has ended.
+                assertThatThrownBy(() -> Client.await(client.exists("/", false)))
+                        .isInstanceOf(RequestException.class);
+                assertThat(ShellMain.connected(client, 1, new PrintStream(err, true, UTF_8)))
+                        .isFalse();
+            }
+            assertThat(err.toString(UTF_8))
+                    .isEqualTo("No server answered within 1 ms: " + dead + ": Connection refused\n");
         }
     }
 

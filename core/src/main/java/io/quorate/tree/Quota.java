@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// @param prefix the path of the subtree's root
 /// @param usage the usage in the tree that returned this quota
 public record Quota(String prefix, QuotaText limits, QuotaText usage) {
-    private static final String ROOT = "/zookeeper/quota";
+    public static final String ROOT = "/zookeeper/quota";
+
     private static final String LIMITS = "/zookeeper_limits";
     private static final String USAGE = "/zookeeper_stats";
 
@@ -22,16 +23,16 @@ public record Quota(String prefix, QuotaText limits, QuotaText usage) {
         return limits.byteHardLimit() < 0 ? limits.bytes() : limits.byteHardLimit();
     }
 
-    static String limitsPath(String prefix) {
+    public static String limitsPath(String prefix) {
         return ROOT + prefix + LIMITS;
     }
 
-    static String usagePath(String prefix) {
+    public static String usagePath(String prefix) {
         return ROOT + prefix + USAGE;
     }
 
     /// Returns the quota's prefix if `path` is a limits znode, otherwise null.
-    static @Nullable String prefixOfLimits(String path) {
+    public static @Nullable String prefixOfLimits(String path) {
         return prefixOf(path, LIMITS);
     }
 

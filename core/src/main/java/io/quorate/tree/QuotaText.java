@@ -87,7 +87,7 @@ public record QuotaText(SortedMap<String, Long> numbers) {
         return number("byteHardLimit");
     }
 
-    private QuotaText with(String name, long number) {
+    public QuotaText with(String name, long number) {
         SortedMap<String, Long> others = new TreeMap<>(numbers);
         others.put(name, number);
         return new QuotaText(Collections.unmodifiableSortedMap(others));

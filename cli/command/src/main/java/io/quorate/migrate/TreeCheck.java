@@ -15,6 +15,7 @@ import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.model.ZnodePath;
 import io.quorate.operation.ZooKeeperLimits;
 import io.quorate.subtree.ZnodePaths;
+import io.quorate.tree.Quota;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class TreeCheck {
     private static final String WHERE = "the znodes";
     private static final String SYSTEM = "/zookeeper";
-    private static final String QUOTAS = "/zookeeper/quota";
     private static final int CONNECT_MILLIS = 10_000;
     private static final int IN_FLIGHT = 100;
     private static final int MAX_FINDINGS = 10;
@@ -112,14 +112,14 @@ final class TreeCheck {
                         path + " holds quota limits that belong to no subtree. Apache's servers before 3.9.7 end when"
                                 + " they load it, and all others when it is deleted.",
                         "Go back to 3.9.7 or newer, and do not delete it there.");
-            } else if (path.startsWith(QUOTAS) && isMalformed(path)) {
+            } else if (path.startsWith(Quota.ROOT) && isMalformed(path)) {
                 warn(
                         path
                                 + " is part of a quota and malformed. Apache's servers before 3.9.7 end when they load it.",
                         "Delete the quota with 'delquota' and set it again, or go back to 3.9.7 or newer.");
             }
             // Quota limits without a subtree have short paths, so skip deeper znodes outside the quota tree.
-            if (path.startsWith(QUOTAS) || (path.startsWith(SYSTEM) && path.length() <= QUOTAS.length())) {
+            if (path.startsWith(Quota.ROOT) || (path.startsWith(SYSTEM) && path.length() <= Quota.ROOT.length())) {
                 below(path).forEach(left::push);
             }
         }

@@ -10,6 +10,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.subtree.Calls;
 import io.quorate.subtree.ExportWriter;
+import io.quorate.tree.Quota;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,8 @@ record ZnodePages(Client client) {
                 .with("acl", acl.map(found -> AclLines.of(found.acl())).orElse(null))
                 .with("stat", stat == null ? null : stat(stat));
         data.ifPresent(found -> fields.with(content(found.data()).values()));
-        return fields.with("quota", quota(path, "zookeeper_limits")).with("used", quota(path, "zookeeper_stats"));
+        String prefix = path.equals("/") ? "" : path;
+        return fields.with("quota", quota(Quota.limitsPath(prefix))).with("used", quota(Quota.usagePath(prefix)));
     }
 
     /// `text` if the data are text, else `base64`. Both are missing if the znode has no data, not even empty ones.
@@ -47,11 +49,10 @@ record ZnodePages(Client client) {
                 : new Fields().with("text", text);
     }
 
-    /// Null if this znode has no quota.
-    private @Nullable String quota(String path, String part) throws InterruptedException {
-        String about = "/zookeeper/quota" + (path.equals("/") ? "" : path) + "/" + part;
+    /// The text of a limits znode or a usage znode; null if there is no quota.
+    private @Nullable String quota(String path) throws InterruptedException {
         try {
-            byte[] data = Client.await(client.getData(about, false)).data();
+            byte[] data = Client.await(client.getData(path, false)).data();
             return data == null ? null : ExportWriter.textOrNull(data);
         } catch (RequestException ignored) {
             return null;

@@ -7,6 +7,7 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ZnodePaths;
+import io.quorate.tree.Quota;
 import java.util.List;
 
 /// The commands for quotas.
@@ -57,12 +58,12 @@ final class QuotaCommands {
         if (flag.equalsIgnoreCase("b") && value < 0) {
             throw new CommandException("the bytes quota must be greater than or equal to zero");
         }
-        new Quota(path, shell).set(flag, value);
+        new ZnodeQuota(path, shell).set(flag, value);
         new Output(shell).silent(path);
     }
 
     private static void listQuota(Arguments arguments, ShellSession shell) throws InterruptedException {
-        Quota quota = new Quota(arguments.path(0), shell);
+        ZnodeQuota quota = new ZnodeQuota(arguments.path(0), shell);
         if (!shell.isZkCli()) {
             quota.show();
         } else {
@@ -72,7 +73,7 @@ final class QuotaCommands {
 
     private static void delQuota(Arguments arguments, ShellSession shell) throws InterruptedException {
         String flag = oneKind(arguments);
-        Quota quota = new Quota(arguments.path(0), shell);
+        ZnodeQuota quota = new ZnodeQuota(arguments.path(0), shell);
         boolean existed = flag.isEmpty() ? quota.delete() : quota.unlimit(flag);
         if (shell.printsJson()) {
             shell.say(new Fields().with("path", arguments.path(0)).with("deleted", existed ? 1 : 0));

@@ -10,22 +10,17 @@ import io.quorate.model.ZnodePath;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Parents;
 import io.quorate.subtree.SubtreeWalk;
+import io.quorate.tree.Quota;
 import io.quorate.tree.QuotaText;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The quota of one znode. It is stored in two system znodes: clients write the limits, servers the usage.
 /// Servers log a warning above a soft limit and reject writes above a hard one.
-final class Quota {
-    static final String ROOT = "/zookeeper/quota";
-
-    private static final String LIMITS = "/zookeeper_limits";
-    private static final String USAGE = "/zookeeper_stats";
-
+final class ZnodeQuota {
     private static final long NO_LIMIT = -1;
     private static final QuotaText UNLIMITED = new QuotaText(new TreeMap<>());
 
@@ -38,16 +33,12 @@ final class Quota {
     private final Client client;
     private final String rooted;
 
-    Quota(String path, ShellSession shell) throws InterruptedException {
+    ZnodeQuota(String path, ShellSession shell) throws InterruptedException {
         this.path = path;
         this.shell = shell;
         // System znodes are outside of the chroot.
         this.client = shell.client().unrooted();
         this.rooted = shell.client().chroot().outward(path);
-    }
-
-    private static String limits(String rooted) {
-        return ROOT + rooted + LIMITS;
     }
 
     void set(String flag, long value) throws InterruptedException {
@@ -58,12 +49,12 @@ final class Quota {
             throw new CommandException(path + " does not exist.");
         }
         refuseOverlap();
-        QuotaText before = read(limits(rooted));
-        QuotaText after = with(before == null ? UNLIMITED : before, flag, value);
+        QuotaText before = read(Quota.limitsPath(rooted));
+        QuotaText after = (before == null ? UNLIMITED : before).with(Objects.requireNonNull(NAMES.get(flag)), value);
         if (before == null) {
             createNodes(after);
         } else {
-            shell.await(client.setData(limits(rooted), bytes(text(after)), -1));
+            shell.await(client.setData(Quota.limitsPath(rooted), bytes(text(after)), -1));
         }
         warn(after);
     }
@@ -71,16 +62,16 @@ final class Quota {
     /// Servers do not support a quota below another one.
     private void refuseOverlap() throws InterruptedException {
         for (String above = ZnodePath.parent(rooted); above.length() > 1; above = ZnodePath.parent(above)) {
-            if (shell.await(client.exists(limits(above), false)).isPresent()) {
+            if (shell.await(client.exists(Quota.limitsPath(above), false)).isPresent()) {
                 throw new CommandException(path + " has a parent " + inward(above) + " which has a quota");
             }
         }
-        if (shell.await(client.exists(ROOT + rooted, false)).isEmpty()) {
+        if (shell.await(client.exists(Quota.ROOT + rooted, false)).isEmpty()) {
             return;
         }
-        for (String node : SubtreeWalk.pathsByLevel(client, ROOT + rooted)) {
-            if (node.endsWith(LIMITS) && !node.equals(limits(rooted))) {
-                String below = node.substring(ROOT.length(), node.length() - LIMITS.length());
+        for (String node : SubtreeWalk.pathsByLevel(client, Quota.ROOT + rooted)) {
+            String below = Quota.prefixOfLimits(node);
+            if (below != null && !below.equals(rooted)) {
                 throw new CommandException(path + " has a child " + inward(below) + " which has a quota");
             }
         }
@@ -91,14 +82,14 @@ final class Quota {
     }
 
     private void createNodes(QuotaText limits) throws InterruptedException {
-        String node = ROOT;
+        String node = Quota.ROOT;
         for (String name : rooted.substring(1).split("/", 0)) {
             node += "/" + name;
             create(node, null);
         }
-        create(limits(rooted), bytes(text(limits)));
+        create(Quota.limitsPath(rooted), bytes(text(limits)));
         // Servers recount the usage when this znode is created.
-        create(ROOT + rooted + USAGE, bytes("count=0,bytes=0"));
+        create(Quota.usagePath(rooted), bytes("count=0,bytes=0"));
     }
 
     private void create(String node, byte @Nullable [] data) throws InterruptedException {
@@ -106,7 +97,7 @@ final class Quota {
     }
 
     private void warn(QuotaText limits) throws InterruptedException {
-        QuotaText usage = read(ROOT + rooted + USAGE);
+        QuotaText usage = read(Quota.usagePath(rooted));
         if (usage == null || shell.printsJson()) {
             return;
         }
@@ -126,8 +117,8 @@ final class Quota {
 
     /// For `quorate shell`.
     void show() throws InterruptedException {
-        QuotaText limits = read(limits(rooted));
-        QuotaText usage = read(ROOT + rooted + USAGE);
+        QuotaText limits = read(Quota.limitsPath(rooted));
+        QuotaText usage = read(Quota.usagePath(rooted));
         if (limits == null || usage == null) {
             new Output(shell)
                     .done(
@@ -160,9 +151,9 @@ final class Quota {
     }
 
     void list() throws InterruptedException {
-        shell.err().println("absolute path is " + limits(rooted));
-        QuotaText limits = read(limits(rooted));
-        QuotaText usage = limits == null ? null : read(ROOT + rooted + USAGE);
+        shell.err().println("absolute path is " + Quota.limitsPath(rooted));
+        QuotaText limits = read(Quota.limitsPath(rooted));
+        QuotaText usage = limits == null ? null : read(Quota.usagePath(rooted));
         if (limits == null || usage == null) {
             shell.err().println("quota for " + path + " does not exist.");
             return;
@@ -173,12 +164,12 @@ final class Quota {
 
     /// @return whether there was a quota
     boolean unlimit(String flag) throws InterruptedException {
-        QuotaText limits = read(limits(rooted));
+        QuotaText limits = read(Quota.limitsPath(rooted));
         if (limits == null) {
             return false;
         }
-        byte[] data = bytes(text(with(limits, flag, NO_LIMIT)));
-        shell.await(client.setData(limits(rooted), data, -1));
+        byte[] data = bytes(text(limits.with(Objects.requireNonNull(NAMES.get(flag)), NO_LIMIT)));
+        shell.await(client.setData(Quota.limitsPath(rooted), data, -1));
         return true;
     }
 
@@ -186,12 +177,12 @@ final class Quota {
     ///
     /// @return whether there was a quota
     boolean delete() throws InterruptedException {
-        if (shell.await(client.exists(limits(rooted), false)).isEmpty()) {
+        if (shell.await(client.exists(Quota.limitsPath(rooted), false)).isEmpty()) {
             return false;
         }
-        deleteIfThere(limits(rooted));
-        deleteIfThere(ROOT + rooted + USAGE);
-        for (String node = ROOT + rooted; node.length() > ROOT.length(); node = ZnodePath.parent(node)) {
+        deleteIfThere(Quota.limitsPath(rooted));
+        deleteIfThere(Quota.usagePath(rooted));
+        for (String node = Quota.ROOT + rooted; node.length() > Quota.ROOT.length(); node = ZnodePath.parent(node)) {
             if (!deleteIfThere(node)) {
                 break;
             }
@@ -222,12 +213,6 @@ final class Quota {
             }
             throw e;
         }
-    }
-
-    private static QuotaText with(QuotaText limits, String flag, long value) {
-        SortedMap<String, Long> numbers = new TreeMap<>(limits.numbers());
-        numbers.put(NAMES.get(flag), value);
-        return new QuotaText(numbers);
     }
 
     /// Always with all four limits. Because of the `=` before the semicolon, servers before 3.7 read the first two

@@ -24,7 +24,8 @@ final class ArchitectureTest {
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             // Test fixtures: ZooKeeper's own server, and what that uses.
-            .withImportOption(location -> !location.contains("io/quorate/apache") && !location.contains("io/quorate/harness"))
+            .withImportOption(
+                    location -> !location.contains("io/quorate/apache") && !location.contains("io/quorate/harness"))
             .importPackages("io.quorate");
 
     private static final Set<String> PURE_PACKAGES = Set.of(

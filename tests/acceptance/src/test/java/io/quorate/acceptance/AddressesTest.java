@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Server addresses: IPv6, several addresses per server, and host names that resolve late or change.
-final class AddressesTest {
+final class AddressesTest extends OnTestbed {
     private static final String USUAL = "127.0.0.1";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void serversAndClientsUseIpv6() throws Exception {

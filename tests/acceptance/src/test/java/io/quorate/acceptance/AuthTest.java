@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Mode;
 import java.io.File;
 import java.io.IOException;
@@ -29,16 +29,12 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `skipACL` and the operator's own schemes, as seen by ZooKeeper's client.
-final class AuthTest {
+final class AuthTest extends OnTestbed {
 
     private static final String OWN_CLASSES =
             Archive.TARGET.resolve("test-classes").toAbsolutePath().toString();
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static void create(ZooKeeper zk, String path, List<ACL> acl) throws Exception {
         String _ = zk.create(path, new byte[0], acl, CreateMode.PERSISTENT);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -20,15 +20,11 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Runs the commands of `docs/backup.md` on three servers. Only the directories and the example zxid are replaced.
-final class BackupManualTest {
+final class BackupManualTest extends OnTestbed {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final String EXAMPLE_ZXID = "0x10000002a";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final List<Integer> clientPorts =
             Stream.generate(Ports::reserve).limit(IDS.size()).toList();

@@ -7,8 +7,8 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
 import java.nio.file.Path;
@@ -16,16 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `quorate backup` of running ensembles, and servers restored from the backup.
-final class BackupTest {
+final class BackupTest extends OnTestbed {
     private static final Map<String, String> SETTINGS = Map.of("snapCount", "500");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Path archive() {
         return testbed.directory().resolve("backup");

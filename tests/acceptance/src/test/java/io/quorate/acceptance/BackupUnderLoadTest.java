@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -22,16 +22,12 @@ import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `quorate backup` while clients write, then `quorate restore`: the restored tree has the same digest.
-final class BackupUnderLoadTest {
+final class BackupUnderLoadTest extends OnTestbed {
     private static final Map<String, String> SETTINGS = Map.of("admin.enableServer", "true");
     private static final String HEAP_MIB = "1200";
     private static final int FITS_DEFAULT_HEAP = 100_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void twoThousandZnodes() throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
@@ -14,15 +15,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A server that was down, behind or ahead ends up with the same data as its peers.
-final class CatchUpTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class CatchUpTest extends OnTestbed {
     @Test
     void aFollowerCatchesUpAfterTenTxnsAndAfterAThousandAndWithAnEmptyDisk() throws Exception {
         // Smaller than the usual 500, so that a thousand txns are more than the leader keeps in memory.

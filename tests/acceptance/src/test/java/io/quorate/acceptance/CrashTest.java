@@ -4,20 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Eventually;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Servers are killed while clients write. Afterwards all servers have the same data, including every acknowledged
 /// write. Without the long profile, `StormTest` checks this.
 @Tag("long")
-final class CrashTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class CrashTest extends OnTestbed {
     private enum Victim {
         LEADER,
         FOLLOWER,

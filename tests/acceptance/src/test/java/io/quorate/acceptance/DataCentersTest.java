@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
@@ -21,14 +22,10 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Failures in large ensembles: a cut link between data centers, and a lost disk.
-final class DataCentersTest {
+final class DataCentersTest extends OnTestbed {
     private static final int TIMEOUT_MILLIS = 60_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     /// Three voters in one data center, two observers in another. While the link is cut, the voters continue and
     /// the observers serve reads. An observer's session survives if it has not timed out.

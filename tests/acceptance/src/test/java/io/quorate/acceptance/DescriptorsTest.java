@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
 import java.io.IOException;
@@ -16,14 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// More clients than the server has file descriptors.
-final class DescriptorsTest {
+final class DescriptorsTest extends OnTestbed {
     private static final int LIMIT = 256;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void clientsAreRefusedBeforeTheLogHasNoFileLeft() throws Exception {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Volume;
 import io.quorate.harness.Eventually;
 import java.io.RandomAccessFile;
@@ -14,13 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A running server heals its own files, and frees space before its disk is full.
-final class DiskCareTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class DiskCareTest extends OnTestbed {
     @Test
     void aStandaloneServerHealsItsFilesFromMemory() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, Map.of("fileCheckBytesPerSecond", "2000000000", "preAllocSize", "64"))

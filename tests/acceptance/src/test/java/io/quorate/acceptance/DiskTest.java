@@ -4,24 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Volume;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Disks fill up while clients write, and no file may be deleted. The affected server logs the error and exits, and the
 /// others continue if they are a quorum. No acknowledged write is lost.
-final class DiskTest {
+final class DiskTest extends OnTestbed {
     /// Far more than a server writes during a test, so a disk is only full when the test fills it.
     private static final int VOLUME_KIB = 64 * 1024;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Ensemble three(String snapCount) {
         return testbed.ensemble(

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command.Outcome;
 import java.nio.file.Files;
@@ -16,18 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `quorate doctor` on servers of both flavors, running and dead.
-final class DoctorCommandTest {
+final class DoctorCommandTest extends OnTestbed {
     /// Overrides the tests' unlimited `maxClientCnxns`, which the doctor would report.
     private static final Map<String, String> SETTINGS = Map.of("snapCount", "1000", "maxClientCnxns", "60");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Outcome doctor(Object... arguments) {
         return testbed.quorate("doctor", arguments);

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.RawSession.Body;
 import io.quorate.acceptance.harness.RawSession.Reply;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,11 +28,10 @@ import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.MultiHeader;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// ClickHouse Keeper's extra operations, byte by byte, through leaders and followers. Also in ensembles with
 /// ZooKeeper servers, which do not support them.
-final class ExtensionOperationsTest {
+final class ExtensionOperationsTest extends OnTestbed {
     private static final Map<String, String> ENABLED =
             Map.of("extensionOperations", "true", "snapCount", "100", "commitLogCount", "50");
     private static final int FILTERED_LIST = 500;
@@ -45,9 +44,6 @@ final class ExtensionOperationsTest {
     private static final int LIST_RECURSIVE = 507;
     private static final int OK = 0;
     private static final int SESSION_MILLIS = 30_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     // ---- the bytes of requests
 

@@ -7,8 +7,8 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.net.http.HttpResponse;
@@ -19,14 +19,10 @@ import java.util.Set;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A disk whose fsync never returns. Its server reports that, serves while it can, and recovers when the disk does.
-final class HangingDiskTest {
+final class HangingDiskTest extends OnTestbed {
     private static final Map<String, String> SETTINGS = Map.of("syncLimit", "2", "admin.enableServer", "true");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void aLeaderWhoseDiskHangsServesUntilItIsFarBehind() throws Exception {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.StockClient.Events;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.util.concurrent.CompletableFuture;
@@ -20,16 +20,12 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A session across the servers of an ensemble: its timeout, its pings and its watches. The package `clients` tests
 /// the rest of the client's API.
 @ExtendWith(SharedEnsemble.class)
-final class JavaClientSessionsTest {
+final class JavaClientSessionsTest extends OnTestbed {
     private static final int SHORT_MILLIS = 6_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final Ensemble ensemble;
     private final StockClient actor;

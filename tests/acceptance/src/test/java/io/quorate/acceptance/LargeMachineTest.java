@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,18 +22,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// With 16 processors the replica has a thread of its own, and eight others serve the clients. With two, one thread
 /// does all of that, so the servers of the other tests never hand a request or a reply to another loop.
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
-final class LargeMachineTest {
+final class LargeMachineTest extends OnTestbed {
     private static final int CLIENT_LOOPS = 8;
     private static final int PIPELINED = 200;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void clientsOfAllLoopsAreServedInOrderAndLoseNothingWithTheLeader() throws Exception {

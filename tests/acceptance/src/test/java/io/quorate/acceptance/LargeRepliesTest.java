@@ -3,10 +3,10 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.RawSession.Body;
 import io.quorate.acceptance.harness.RawSession.Reply;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.load.Parallel;
 import java.util.Collections;
 import java.util.Map;
@@ -17,16 +17,12 @@ import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.MultiHeader;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A small request can ask for many large values. A server with a heap of 192 MB survives that, also from many
 /// clients at once.
-final class LargeRepliesTest {
+final class LargeRepliesTest extends OnTestbed {
     private static final int VALUE_BYTES = 100_000;
     private static final int SESSION_MILLIS = 60_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static Body reads(int count) {
         return out -> {

@@ -4,22 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// One znode is overwritten with large values many times: the tree is small, but the recent txns are large.
-final class LargeValuesTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class LargeValuesTest extends OnTestbed {
     @Test
     void aServerStartsAgainAfterMoreLargeWritesThanItsHeapHolds() throws Exception {
         writeAndRestart(1, "96", 120, 1_000_000);

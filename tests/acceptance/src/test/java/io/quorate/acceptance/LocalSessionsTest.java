@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
@@ -19,19 +19,15 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Local sessions at leaders and followers, in mixed ensembles.
-final class LocalSessionsTest {
+final class LocalSessionsTest extends OnTestbed {
 
     private static final Map<String, String> LOCAL = Map.of("localSessionsEnabled", "true");
     private static final Map<String, String> UPGRADABLE =
             Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static Op creation(String path, CreateMode mode) {
         return Op.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);

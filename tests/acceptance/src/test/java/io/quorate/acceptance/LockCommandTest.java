@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Background;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `quorate lock` beside the locks of other clients.
 @ExtendWith(SharedEnsemble.class)
-final class LockCommandTest {
+final class LockCommandTest extends OnTestbed {
     private final Ensemble ensemble;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     LockCommandTest(Ensemble ensemble) {
         this.ensemble = ensemble;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,16 +23,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A parent with more children than fit in one reply: ZooKeeper's unmodified client lists them page by page.
-final class ManyChildrenTest {
+final class ManyChildrenTest extends OnTestbed {
     private static final int MANY = 20_000;
     private static final int BATCH = 1_000;
     private static final String PARTS = "/zookeeper_children";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static void create(ZooKeeper zk, int count) throws Exception {
         String _ = zk.create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
@@ -26,19 +26,15 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Servers join and leave a running ensemble, with Quorate only and mixed with ZooKeeper in every role.
-final class MembershipTest {
+final class MembershipTest extends OnTestbed {
     private static final Map<String, String> RECONFIGURABLE =
             Map.of("reconfigEnabled", "true", "standaloneEnabled", "false", "skipACL", "yes");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     static List<Arguments> oddAndEvenServers() {
         return Variants.of(

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -18,15 +18,11 @@ import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Observers that connect to followers (observer masters), with Quorate and ZooKeeper in either role.
-final class ObserverMastersTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class ObserverMastersTest extends OnTestbed {
     /// Servers 4 and 5 observe.
     @ParameterizedTest
     @MethodSource(Variants.FLAVOR_PAIRS)

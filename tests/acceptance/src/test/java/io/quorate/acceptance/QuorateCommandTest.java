@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Background;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
@@ -20,13 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The `quorate` command without a terminal, as a service or another program runs it.
-final class QuorateCommandTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class QuorateCommandTest extends OnTestbed {
     private static String connectString(int port, int servers) {
         return IntStream.range(port, port + servers)
                 .mapToObj(one -> "127.0.0.1:" + one)

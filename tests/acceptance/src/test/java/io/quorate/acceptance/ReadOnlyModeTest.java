@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import java.util.List;
@@ -18,16 +18,12 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A server without a leader serves read-only clients, and those clients return to a read-write server.
-final class ReadOnlyModeTest {
+final class ReadOnlyModeTest extends OnTestbed {
     private static final int TIMEOUT_MILLIS = 20_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static Map<String, String> settings(boolean localSessions) {
         return Map.of(

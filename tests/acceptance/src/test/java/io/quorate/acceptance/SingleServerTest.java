@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Mode;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ServerFiles;
@@ -14,14 +14,10 @@ import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A single server with `reconfigEnabled=true`.
-final class SingleServerTest {
+final class SingleServerTest extends OnTestbed {
     private static final int INVALID_CONFIGURATION = 2;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void withoutAServerLineItIsStandaloneAndRejectsReconfig() throws Exception {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
@@ -22,16 +22,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Follows the popular ZooKeeper tutorial step by step: three servers on one machine, set up with only the archive,
 /// an editor and the scripts. Then the election among five.
-final class TutorialTest {
+final class TutorialTest extends OnTestbed {
     /// This server runs without the class cache, as after a download. The others use it, to save time.
     private static final int AS_SHIPPED = 3;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final List<Integer> clientPorts =
             IntStream.range(0, 3).mapToObj(_ -> Ports.reserve()).toList();

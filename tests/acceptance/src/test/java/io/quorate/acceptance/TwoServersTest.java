@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.io.IOException;
@@ -16,15 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Two servers, and an oracle file that tells each whether it may continue alone.
-final class TwoServersTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class TwoServersTest extends OnTestbed {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void oneGoesOnAloneIfItsOracleAllows(Flavor leaving) throws Exception {

@@ -4,19 +4,15 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// An ensemble keeps serving, without a restart, when `reconfig` changes the addresses of its servers.
-final class AddressChangesTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class AddressChangesTest extends OnTestbed {
     @Test
     void serversMoveWhileClientsWrite() throws Exception {
         play(

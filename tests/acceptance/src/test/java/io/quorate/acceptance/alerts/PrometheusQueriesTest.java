@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.secure.Authority;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -19,11 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A real Prometheus scrapes two ensembles. Each query of the rules and of the dashboard finds data, and a failure
 /// raises alerts for its ensemble only.
-final class PrometheusQueriesTest {
+final class PrometheusQueriesTest extends OnTestbed {
     private static final Map<String, String> SETTINGS = Map.of(
             "metricsProvider.className", "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
             "metricsProvider.httpHost", "127.0.0.1");
@@ -33,9 +32,6 @@ final class PrometheusQueriesTest {
             "ALERTS{alertname=~'Quorate(EnsembleDown|ServerDown|NotServing|NoSpareVoter|VoterMissing)'}";
 
     private static final Pattern VARIABLE = Pattern.compile("label_values\\((.*), (\\w+)\\)");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final Map<String, String> addresses = new HashMap<>();
     private Ensemble production;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.load.Parallel;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Runs the comparison, and writes `table.md` and a timeline of each trial to `target/bad-days`. Properties:
 ///
@@ -31,11 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("alone")
 @EnabledOnOs(OS.LINUX)
-final class BadDaysTest {
+final class BadDaysTest extends OnTestbed {
     private static final Path REPORT = Archive.TARGET.resolve("bad-days");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void quorateIsNoWorseThanZooKeeper() throws Exception {

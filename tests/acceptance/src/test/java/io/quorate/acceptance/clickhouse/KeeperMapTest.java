@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.InteractiveProcess;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,21 +15,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// ClickHouse's table engine KeeperMap, which keeps each row in a znode.
 @Tag("long")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "the lock file has only this platform")
-final class KeeperMapTest {
+final class KeeperMapTest extends OnTestbed {
     private static final String ROWS = "rows: ";
     private static final String CREATE =
             "CREATE TABLE pairs (key UInt32, value UInt32) ENGINE = KeeperMap('/pairs') PRIMARY KEY key";
     private static final String TOTALS = "SELECT count(), sum(value) FROM pairs";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @ParameterizedTest(name = "extensionOperations={0}")
     @ValueSource(booleans = {true, false})

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.secure.TlsFiles;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
@@ -19,15 +19,11 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A lease over TLS, with an ACL for the client's certificate, survives a broken connection.
-final class TlsTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class TlsTest extends OnTestbed {
     @ParameterizedTest
     @MethodSource("io.quorate.acceptance.coordinator.OnBothServers#flavorsOfProfile")
     void aLeaseSurvives(Flavor flavor) throws Exception {

@@ -2,7 +2,7 @@ package io.quorate.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,18 +11,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Quorate replies as ZooKeeper does, in every field, except for the intended differences.
 ///
 /// `-Ddifferential.first=SEED -Ddifferential.count=1` tries other seeds.
-class DifferentialTest {
+class DifferentialTest extends OnTestbed {
     private static final int MAX_FAILURES = 10;
-
-    @RegisterExtension
-    private final Testbed testbed = new Testbed();
 
     private final Map<IntendedDifference, Integer> intended = new EnumMap<>(IntendedDifference.class);
     private final List<String> failures = new ArrayList<>();

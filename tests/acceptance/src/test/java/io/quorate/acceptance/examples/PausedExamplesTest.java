@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,11 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Follows the first comment of each example: runs its commands on the oldest Java that it names, and pauses the
 /// process until its session has expired. Only the server's address is replaced.
 @Tag("long")
-final class PausedExamplesTest {
+final class PausedExamplesTest extends OnTestbed {
     private static final String ADDRESS = "127.0.0.1:2181";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @TempDir
     static Path repository;

@@ -7,9 +7,9 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Javac;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.test.Zk;
 import java.io.IOException;
@@ -24,20 +24,16 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each example loses what it holds, on the test kit. The Java examples run in this JVM.
-final class RecipeExamplesTest {
+final class RecipeExamplesTest extends OnTestbed {
     private static final String ORDERS = "/examples/services/orders";
 
     @TempDir
     static Path classes;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Zk zk;
     private ZooKeeper operator;

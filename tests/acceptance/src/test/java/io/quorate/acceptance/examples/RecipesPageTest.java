@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.InteractiveProcess;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
@@ -30,18 +30,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The code and the claims of `docs/recipes.md`, in both languages.
-final class RecipesPageTest {
+final class RecipesPageTest extends OnTestbed {
     private static final Path DOCS = Archive.CHECKOUT.resolve("docs");
     private static final Path THIS_FILE = Archive.CHECKOUT.resolve(
             "tests/acceptance/src/test/java/io/quorate/acceptance/examples/RecipesPageTest.java");
     private static final Pattern PART =
             Pattern.compile("(?ms)]\\((\\.\\./examples/[^)]+)\\)|^```\\w+\\n(.*?)^```$|^## ");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private record Excerpt(Path source, String code) {}
 

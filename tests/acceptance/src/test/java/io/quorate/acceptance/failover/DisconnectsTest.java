@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.quorate.acceptance.KeeperAssertions;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.io.IOException;
@@ -20,13 +20,9 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The cases in which a server without a leader does disconnect its clients.
-final class DisconnectsTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class DisconnectsTest extends OnTestbed {
     private final Loads loads = new Loads(testbed);
 
     /// The client has no timeout of its own, and `maxClientHoldMillis` is longer than the test waits.

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.secure.Jaas;
 import io.quorate.acceptance.secure.TlsFiles;
 import io.quorate.harness.Eventually;
@@ -33,15 +33,11 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Connections survive a change of leader together with the features that they use.
-final class HeldConnectionsTest {
+final class HeldConnectionsTest extends OnTestbed {
     /// These need no process. Each follows a handover on request.
     private static final List<Disruption> CHANGES = List.of(STOP, PARTITION);
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final Loads loads = new Loads(testbed);
 

@@ -10,19 +10,15 @@ import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The Java client, Curator's recipes, kazoo and the C client notice no change of leader.
-final class LeaderChangesTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class LeaderChangesTest extends OnTestbed {
     @Test
     void clientsNoticeNoKindOfChange() throws Exception {
         survive(List.of(STOP, KILL, HANDOVER, FREEZE, PARTITION));

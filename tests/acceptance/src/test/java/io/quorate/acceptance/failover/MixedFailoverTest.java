@@ -10,8 +10,8 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.TcpProxy;
@@ -23,15 +23,11 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Quorate keeps its clients in an ensemble with ZooKeeper's servers.
-final class MixedFailoverTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class MixedFailoverTest extends OnTestbed {
     private final Loads loads = new Loads(testbed);
 
     private void finish(Ensemble ensemble) throws Exception {

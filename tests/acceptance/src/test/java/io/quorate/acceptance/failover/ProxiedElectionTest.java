@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.io.IOException;
@@ -13,14 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Elections behind TCP proxies that accept a connection before they connect to the server, as in a service mesh. Two
 /// of three servers run, so the leader needs its only follower. `initLimit` is far longer than a test waits.
-final class ProxiedElectionTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class ProxiedElectionTest extends OnTestbed {
     private Ensemble ensemble;
     private Member follower;
     private Member leader;

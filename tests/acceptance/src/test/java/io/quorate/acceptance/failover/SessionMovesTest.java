@@ -11,8 +11,8 @@ import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
@@ -21,16 +21,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A Quorate leader commits a txn when a session moves. ZooKeeper's followers log, apply and reload it.
-final class SessionMovesTest {
+final class SessionMovesTest extends OnTestbed {
     private static final int MOVE_CXID = Integer.MIN_VALUE;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     /// The number of such txns in a server's log files.
     static long loggedMoves(Member member) {

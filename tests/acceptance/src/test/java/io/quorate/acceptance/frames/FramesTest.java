@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Testbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A standalone ZooKeeper and a standalone Quorate get the same bytes, on a new connection for each case. An
 /// existing session must be served throughout.
-final class FramesTest {
+final class FramesTest extends OnTestbed {
     private static final int SESSION_MILLIS = 60_000;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void invalidFramesAreHandledAsInZooKeeper() throws Exception {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.FrameConnection;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,11 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A thousand open connections send garbage to a server with a heap of 192 MB, which exits if it needs more.
 /// Another session must be served meanwhile.
-final class GarbageTest {
+final class GarbageTest extends OnTestbed {
     private static final int CONNECTIONS = 1_000;
     private static final int SESSION_MILLIS = 60_000;
     private static final int PINGS = 100;
@@ -37,9 +36,6 @@ final class GarbageTest {
             .text("x".repeat(900_000))
             .number(-1)
             .framed();
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final CountDownLatch said = new CountDownLatch(CONNECTIONS);
 

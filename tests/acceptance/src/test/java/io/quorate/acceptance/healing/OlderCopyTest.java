@@ -9,8 +9,8 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,16 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Servers are started on older copies of their data directories. For a loss that no server can notice in time, see
 /// the test of its runbook.
-final class OlderCopyTest {
+final class OlderCopyTest extends OnTestbed {
     /// Several rounds of an election.
     private static final Duration A_WHILE = Duration.ofSeconds(1);
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void aFollowerWithAnOlderCopyDoesNotElectAServerThatHasLagged() throws Exception {

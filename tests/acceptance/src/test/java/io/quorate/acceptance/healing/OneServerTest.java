@@ -11,6 +11,7 @@ import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.healing.Fault.Target;
@@ -30,12 +31,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// One server of three is damaged while clients write. It gets in sync again without help, and its files are whole.
-final class OneServerTest {
+final class OneServerTest extends OnTestbed {
     @RegisterExtension
     static final Testbed shared = new Testbed();
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static final List<Flavor> ALL_QUORATE = List.of(QUORATE, QUORATE, QUORATE);
     private static final Map<String, String> FAST_CHECK = Map.of("fileCheckBytesPerSecond", "300000000");

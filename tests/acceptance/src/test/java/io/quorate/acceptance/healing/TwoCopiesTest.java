@@ -9,6 +9,7 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.healing.Fault.Target;
 import io.quorate.harness.Eventually;
@@ -29,12 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Servers 1 and 2 have acknowledged writes that server 3 has missed. Then one copy is damaged while the other is down,
 /// or both are damaged. The servers never serve without these writes.
-final class TwoCopiesTest {
+final class TwoCopiesTest extends OnTestbed {
     @RegisterExtension
     static final Testbed shared = new Testbed();
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     /// Several rounds of an election.
     private static final Duration A_WHILE = Duration.ofSeconds(1);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.ProcessReaper;
 import java.time.Duration;
@@ -18,22 +18,18 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.ZKUtil;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Three processes with the collector of production, under clients that take memory without end.
 @Tag("long")
-final class FloodedServersTest {
+final class FloodedServersTest extends OnTestbed {
     /// Every synchronization is a snapshot, which the follower receives beside its own tree.
     private static final Map<String, String> SETTINGS = Map.of(
             "maxClientCnxns", "0",
             "forceSnapshotSync", "true",
             "maxSessionTimeout", "60000",
             "autopurge.purgeInterval", "1");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @ParameterizedTest
     @CsvSource({

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.JavaClient;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
@@ -23,15 +23,11 @@ import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException.BadArgumentsException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What clients see of an ensemble that has reached its memory limit.
-final class FullEnsembleTest {
+final class FullEnsembleTest extends OnTestbed {
     private static final Map<String, String> SETTINGS = Map.of("memoryLimitBytes", Integer.toString(1 << 20));
     private static final byte[] VALUE = new byte[10_000];
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static void fill(Member member) throws Exception {
         try (StockClient client = StockClient.connect(member)) {

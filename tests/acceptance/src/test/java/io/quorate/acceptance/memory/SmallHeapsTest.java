@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
@@ -18,15 +18,11 @@ import java.util.Set;
 import org.apache.zookeeper.ZKUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Processes whose heaps are small for their tree.
 @Tag("long")
-final class SmallHeapsTest {
+final class SmallHeapsTest extends OnTestbed {
     private static final byte[] VALUE = new byte[60_000];
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private static void write(Member member, String parent, int megabytes) throws Exception {
         try (StockClient client = StockClient.connect(member)) {

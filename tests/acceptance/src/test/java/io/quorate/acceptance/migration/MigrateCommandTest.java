@@ -7,7 +7,7 @@ import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,13 +16,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `quorate migrate` on running ZooKeeper servers.
-final class MigrateCommandTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class MigrateCommandTest extends OnTestbed {
     private Path plan(Ensemble ensemble) throws IOException {
         PlanCommands commands = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
         return commands.plan(testbed.directory().resolve("plan"));

@@ -9,8 +9,8 @@ import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.load.Load;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,22 +23,18 @@ import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three ZooKeeper servers are replaced by Quorate and back, one by one on the same files, under the load of
 /// several client libraries.
-final class RollingMigrationTest {
+final class RollingMigrationTest extends OnTestbed {
     /// A typical session timeout.
     private static final int SESSION_MILLIS = 18_000;
 
     /// Snapshots are taken during the migration, and no container is deleted while the trees are compared.
     private static final Map<String, String> SETTINGS =
             Map.of("snapCount", "300", "znode.container.checkIntervalMs", "86400000");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Ensemble ensemble;
     private ProgressDisplay display;

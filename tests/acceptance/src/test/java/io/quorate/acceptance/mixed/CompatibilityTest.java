@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.load.Parallel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,11 +25,8 @@ import org.opentest4j.MultipleFailuresError;
 
 /// Checks `docs/compatibility.md`: each feature is tested in each applicable column, and the results must match the
 /// page. `-Dcompatibility.write=true` writes the tested cells.
-final class CompatibilityTest {
+final class CompatibilityTest extends OnTestbed {
     private static final Path PAGE = Archive.CHECKOUT.resolve("docs/compatibility.md");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final CompatibilityPage page = new CompatibilityPage(Stream.of(
                     ClientFeatures.FEATURES.stream().map(Feature::name),

@@ -9,23 +9,19 @@ import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// `jute.maxbuffer` in `zoo.cfg`, which ZooKeeper ignores, or as a system property, which both read. A server that
 /// cannot read a txn could never rejoin.
-final class LargeWritesTest {
+final class LargeWritesTest extends OnTestbed {
     private static final int LARGE = 3 << 20;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Ensemble byFile(Flavor... flavors) {
         return testbed.ensemble(List.of(flavors), Map.of("jute.maxbuffer", "4194304"));

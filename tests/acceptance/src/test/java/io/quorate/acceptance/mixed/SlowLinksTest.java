@@ -6,22 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A server joins over a link on which the snapshot takes longer than `initLimit` and `syncLimit` together. The
 /// limits apply only while no data arrives.
-final class SlowLinksTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class SlowLinksTest extends OnTestbed {
     /// Server 1 is a quorum by itself, so it stays the leader however busy the machine is.
     private static final Map<String, String> SETTINGS =
             Map.of("group.1", "1:2", "weight.1", "3", "weight.2", "1", "forceSnapshotSync", "true");

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,14 +20,10 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The same requests give the same audit log in ZooKeeper and in Quorate.
-final class AuditTest {
+final class AuditTest extends OnTestbed {
     private static final byte[] DATA = {1};
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     /// A request that may fail.
     private interface Attempt {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Background;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ProcessReaper;
@@ -13,13 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// ZooKeeper's main classes, started by name with `lib/*` on the class path, as harnesses, charts and runbooks do.
-final class MainClassesTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class MainClassesTest extends OnTestbed {
     private static String ours() {
         return Archive.unpackedOnce().resolve("lib") + "/*";
     }

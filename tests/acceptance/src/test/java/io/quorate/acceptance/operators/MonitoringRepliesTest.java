@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,11 +27,10 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Compares the format of every four-letter word and HTTP command with that of a ZooKeeper in the same role, so
 /// that the same parsers work.
-final class MonitoringRepliesTest {
+final class MonitoringRepliesTest extends OnTestbed {
     private static final Map<String, String> SETTINGS = Map.of("admin.enableServer", "true");
 
     private static final List<String> INTENDED = List.of(
@@ -112,9 +111,6 @@ final class MonitoringRepliesTest {
             response_packet_get_children_cache_hits jvm_threads_deadlocked jvm_pause_time_ms_sum
             jvm_gc_collection_seconds_sum jvm_threads_state jvm_memory_pool_bytes_used
             """;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Ensemble ensemble(Flavor... flavors) {
         return testbed.ensemble(List.of(flavors), SETTINGS);

@@ -7,7 +7,7 @@ import io.quorate.acceptance.harness.Background;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -18,13 +18,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Installs and starts the packages that `quorate dist` makes from the archive.
-final class PackagesTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class PackagesTest extends OnTestbed {
     private Path packaged(String kind) throws IOException {
         return packaged(kind, testbed.directory(), "");
     }

@@ -9,8 +9,8 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.model.Zxid;
@@ -44,21 +44,17 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The HTTP commands that need authorization: `snapshot` and `restore`, between Quorate and ZooKeeper, and
 /// `shed_connections`.
-final class SnapshotCommandsTest {
+final class SnapshotCommandsTest extends OnTestbed {
     private static final Map<String, String> SETTINGS =
             Map.of("admin.enableServer", "true", "admin.rateLimiterIntervalInMS", "0");
     private static final byte[] DATA = {1};
     private static final String ALICE = "digest alice:wonder";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final HttpClient http = testbed.closing(HttpClient.newHttpClient());
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -15,10 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `docs/protocol.md` matches the behavior of both servers. `-Dprotocol.write=true` writes the page.
-final class ProtocolTableTest {
+final class ProtocolTableTest extends OnTestbed {
     private static final Path PAGE = Archive.CHECKOUT.resolve("docs/protocol.md");
 
     private static final Map<String, String> SETTINGS = Map.of(
@@ -32,9 +31,6 @@ final class ProtocolTableTest {
             "true",
             "ensembleAuthName",
             "blue");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private ServerPair pair() throws Exception {
         Map<String, String> providers = Schemes.providers();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Http;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -14,14 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Exit codes and JSON fields. The commands run once, on the newest release's data, and are compared with all
 /// releases.
-final class ReleasedCommandTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class ReleasedCommandTest extends OnTestbed {
     private ReleasedServer start() throws IOException {
         Release newest = Release.all().getLast();
         Path directory = newest.unpack("alone.tar.gz", testbed.directory().resolve("alone"));

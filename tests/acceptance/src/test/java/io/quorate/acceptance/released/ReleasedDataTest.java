@@ -3,6 +3,7 @@ package io.quorate.acceptance.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Http;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Variants;
@@ -19,16 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs this build on the data of earlier releases, and expects the output that was recorded with each.
-final class ReleasedDataTest {
+final class ReleasedDataTest extends OnTestbed {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#oldestAndNewest";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     /// The long profile adds the older ones.
     static List<Release> newestRelease() {

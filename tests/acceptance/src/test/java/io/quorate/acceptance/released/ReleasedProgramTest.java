@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Javac;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,20 +14,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Programs, configurations and scripts that were written for earlier releases.
-final class ReleasedProgramTest {
+final class ReleasedProgramTest extends OnTestbed {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
     private static final String SOME_RELEASES = "io.quorate.acceptance.released.Release#oldestAndNewest";
 
     /// Each command is asked once for all releases.
     private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @ParameterizedTest
     @MethodSource(SOME_RELEASES)

@@ -7,8 +7,8 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +25,13 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The promises of `docs/upgrading.md`: three servers go from an earlier release to this build and back, one at a
 /// time, while stock clients use them.
 @Tag("long")
-final class UpgradeTest {
+final class UpgradeTest extends OnTestbed {
     private static final String RELEASES = "io.quorate.acceptance.released.ReleaseBuild#all";
 
     /// The sample configuration and the defaults, in place of the tests' usual settings.
@@ -45,9 +44,6 @@ final class UpgradeTest {
 
     /// A session that is not renewed expires within its timeout and a tick.
     private static final Duration IDLE_TIME = Duration.ofMillis(SHORT_SESSION_MILLIS + 3_000);
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @ParameterizedTest
     @MethodSource(RELEASES)

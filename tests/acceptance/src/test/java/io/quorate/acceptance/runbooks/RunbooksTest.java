@@ -12,6 +12,7 @@ import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Volume;
@@ -28,15 +29,11 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// One test for each runbook. Server 3 is the one in trouble, as on the page.
 @SuppressWarnings("NullAway.Init") // each test begins with install()
-final class RunbooksTest {
+final class RunbooksTest extends OnTestbed {
     private static final byte[] LARGE = new byte[100_000];
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Ensemble ensemble;
     private Machines machines;

@@ -3,7 +3,7 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
@@ -12,15 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `./quorate` in a checkout, with stand-ins for Maven and for Java, which prints its arguments.
-final class CheckoutTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class CheckoutTest extends OnTestbed {
     private Path checkout(String name) throws IOException {
         Path root = Files.createDirectories(testbed.directory().resolve(name));
         Files.createDirectories(root.resolve("dist/src/main/bin"));

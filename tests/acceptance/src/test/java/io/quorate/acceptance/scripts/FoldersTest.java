@@ -4,18 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Runs the scripts through a symbolic link, from a folder with a hyphen, a blank and non-ASCII letters in its
 /// name, and without a locale, as cron, ssh and services do. The server needs initialized directories, has a
 /// separate log directory, and has its client port in the dynamic configuration.
-final class FoldersTest {
+final class FoldersTest extends OnTestbed {
     /// The non-ASCII letter is in octal, as this JVM may have no locale either.
     private static final String ALL_SCRIPTS = """
             set -e
@@ -47,9 +46,6 @@ final class FoldersTest {
             scripts/zkTxnLogToolkit.sh "$place"/log/version-2/log.*
             ls "$place" "$place/logs"
             """;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void allScriptsWorkInAFolderOfAnyName() throws IOException {

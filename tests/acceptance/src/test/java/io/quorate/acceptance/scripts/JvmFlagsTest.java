@@ -3,20 +3,16 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The JVM options of a server, as `print-cmd` shows them.
-final class JvmFlagsTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class JvmFlagsTest extends OnTestbed {
     private Command command(Path configuration) {
         return Command.of(Archive.unpackedOnce().resolve("bin/zkServer.sh").toString(), "print-cmd")
                 .with("ZOOCFGDIR", configuration.toString())

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Background;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
@@ -14,15 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A server and the shell on the oldest Java that they need, with the options that the scripts choose for it. All
 /// other tests run on it with `-Dacceptance.java=HOME`.
-final class OldestJavaTest {
+final class OldestJavaTest extends OnTestbed {
     private static final int RELEASE = 21;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private String home = "";
 

@@ -3,7 +3,7 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
@@ -12,14 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What `./quorate release` refuses, in a repository that has only its scripts and the files with versions.
-final class ReleaseTest {
+final class ReleaseTest extends OnTestbed {
     private static final String CHART = "dist/packaging/helm/quorate/Chart.yaml";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private Path root() {
         return testbed.directory().resolve("a checkout");

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -15,17 +15,13 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The scripts read `zoo.cfg` as the server does, however it was saved. No JVM is started.
-final class SavedConfigurationTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class SavedConfigurationTest extends OnTestbed {
     private void save(String text, Charset charset) throws IOException {
         Files.writeString(testbed.directory().resolve("zoo.cfg"), text, charset);
     }

@@ -3,20 +3,16 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `quorate server` and `zkServer.sh` start a server in the same way. Java is a stand-in that prints its arguments.
-final class ServerCommandLineTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class ServerCommandLineTest extends OnTestbed {
     private Path file(String name) {
         return testbed.directory().resolve(name);
     }

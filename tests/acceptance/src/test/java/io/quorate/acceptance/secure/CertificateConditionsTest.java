@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.net.InetAddress;
@@ -18,14 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A certificate that expires, as a server with the default whitelist shows it.
-final class CertificateConditionsTest {
+final class CertificateConditionsTest extends OnTestbed {
     private static final String SENTENCE = "A certificate in the key store of the client port expires in 2 days";
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final int securePort = Ports.reserve();
 

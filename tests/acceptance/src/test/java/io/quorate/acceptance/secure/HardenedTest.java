@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +18,9 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The effects of `hardened=true`.
-final class HardenedTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class HardenedTest extends OnTestbed {
     private Member server;
 
     @BeforeEach

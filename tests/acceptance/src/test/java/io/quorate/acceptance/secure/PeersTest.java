@@ -6,22 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Eventually;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// TLS and SASL between servers. `CompatibilityTest` has each of them alone in mixed ensembles, in the long check.
-final class PeersTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class PeersTest extends OnTestbed {
     private Ensemble ensemble(List<Flavor> flavors, Map<String, String> settings) throws Exception {
         return QuorumTls.configure(testbed.ensemble(flavors, settings));
     }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.nio.file.Files;
@@ -16,13 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Two servers with TLS on all ports. A renewal replaces the store, its password and the authority.
-final class RenewalTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class RenewalTest extends OnTestbed {
     @Test
     void theFirstConnectionAfterARenewalGetsTheNewCertificateAtEachPort() throws Exception {
         Authority former = new Authority("former");

@@ -7,7 +7,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -18,17 +18,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Commands and console on secured ensembles: one client configuration serves all commands, and a command without it
 /// says what to give.
-final class SecuredToolsTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class SecuredToolsTest extends OnTestbed {
     private SecuredEnsemble start(Protection protection) throws Exception {
         return testbed.closing(new SecuredEnsemble(testbed.directory(), protection))
                 .start();

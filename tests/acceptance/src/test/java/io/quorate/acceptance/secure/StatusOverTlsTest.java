@@ -2,7 +2,7 @@ package io.quorate.acceptance.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
@@ -14,13 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// `zkServer.sh status` where clients are served over TLS alone.
-final class StatusOverTlsTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class StatusOverTlsTest extends OnTestbed {
     private Command zkServer(String verb) {
         return testbed.script("zkServer.sh", verb)
                 .with("ZOOCFGDIR", testbed.directory().toString())

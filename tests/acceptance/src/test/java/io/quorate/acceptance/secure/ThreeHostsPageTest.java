@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -32,12 +32,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Types the commands of docs/three-hosts.md. The host `zkN` is the address 127.0.0.N and a directory of that name.
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
-final class ThreeHostsPageTest {
+final class ThreeHostsPageTest extends OnTestbed {
     private static final Pattern BLOCK = Pattern.compile("(?m)(^ {4}\\S.*\n)+");
     private static final Pattern PORT = Pattern.compile("(?<=:|;)(2281|2888|3888)\\b");
     private static final List<Integer> FIRST_HOSTS = List.of(1, 2, 3);
@@ -50,9 +49,6 @@ final class ThreeHostsPageTest {
             systemctl() { :; }
             scp() { cp -R "$2" "${3/://}"; }
             """;
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     private final int portOffset = Ports.reserve(Stream.of(2281, 2888, 3888, 7000, 8080)
                     .map(port -> port - 8080)

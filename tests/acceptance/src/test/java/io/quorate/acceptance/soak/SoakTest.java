@@ -6,22 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.released.ReleaseBuild;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The soak, with the properties `soak.minutes` and `soak.seed`; and proof that it notices real damage.
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
-final class SoakTest {
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
-
+final class SoakTest extends OnTestbed {
     @Test
     void everyPromiseHoldsAndNoResourceGrows() throws Exception {
         long seed = Long.parseLong(System.getProperty("soak.seed", "1"));

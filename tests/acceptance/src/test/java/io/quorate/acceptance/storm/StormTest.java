@@ -6,7 +6,7 @@ import io.quorate.acceptance.ApacheReader;
 import io.quorate.acceptance.ApacheReader.Restored;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.model.Zxid;
 import io.quorate.simulation.history.HistoryChecker;
 import io.quorate.simulation.reference.Reference;
@@ -20,13 +20,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Servers are killed, frozen and partitioned while clients run every kind of operation. Afterwards, one txn
 /// history must explain all replies and the data of every server.
-final class StormTest {
+final class StormTest extends OnTestbed {
     /// The number of simulated clients. Curator's clients come on top.
     private static final int CLIENTS = 6;
 
@@ -42,9 +41,6 @@ final class StormTest {
             "extendedTypesEnabled", "true",
             "enforceQuota", "true",
             "extensionOperations", "true");
-
-    @RegisterExtension
-    final Testbed testbed = new Testbed();
 
     @Test
     void oneHistoryExplainsWhatClientsOfThreeServersAreToldInAStorm() throws Exception {

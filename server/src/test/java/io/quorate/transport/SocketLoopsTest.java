@@ -36,7 +36,7 @@ final class SocketLoopsTest {
     }
 
     private static Thread replicaThread(SocketLoops loops) {
-        return CompletableFuture.supplyAsync(Thread::currentThread, loops.replicaLoop()::execute)
+        return CompletableFuture.supplyAsync(Thread::currentThread, loops.replicaLoop())
                 .join();
     }
 

@@ -5,9 +5,10 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.simulation.reference.Change;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /// The txns that are known to be committed, in zxid order.
 final class CommittedTxns {
@@ -28,8 +29,7 @@ final class CommittedTxns {
         }
     }
 
-    private final List<Commit> commits = new ArrayList<>();
-    private final List<Zxid> zxids = new ArrayList<>();
+    private final NavigableMap<Zxid, Commit> commits = new TreeMap<>();
     private Zxid last;
 
     /// @param first the zxid of the initial state
@@ -41,8 +41,7 @@ final class CommittedTxns {
         if (!commit.zxid().isAfter(last)) {
             throw new IllegalArgumentException(commit.zxid() + " was added after " + last);
         }
-        commits.add(commit);
-        zxids.add(commit.zxid());
+        commits.put(commit.zxid(), commit);
         last = commit.zxid();
     }
 
@@ -52,20 +51,11 @@ final class CommittedTxns {
 
     /// Whether a txn with this zxid is committed.
     boolean contains(Zxid zxid) {
-        return Collections.binarySearch(zxids, zxid) >= 0;
+        return commits.containsKey(zxid);
     }
 
-    Commit get(int index) {
-        return commits.get(index);
-    }
-
-    /// The number of txns up to and including `zxid`.
-    int countUpTo(Zxid zxid) {
-        // Fast path: most queries are about the latest state.
-        if (last.isAtMost(zxid)) {
-            return commits.size();
-        }
-        int index = Collections.binarySearch(zxids, zxid);
-        return index >= 0 ? index + 1 : -index - 1;
+    /// The txns after `from`, up to and including `to`.
+    Collection<Commit> between(Zxid from, Zxid to) {
+        return to.isAfter(from) ? commits.subMap(from, false, to, true).values() : List.of();
     }
 }

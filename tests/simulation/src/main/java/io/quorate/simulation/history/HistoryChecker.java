@@ -51,7 +51,6 @@ public final class HistoryChecker implements Recorder {
     private long waited;
     private Zxid newestSeenZxid = Zxid.ZERO;
     private long replies;
-    private long notifications;
 
     private HistoryChecker(
             Reference reference, boolean live, boolean linearizableReads, Function<Zxid, @Nullable State> states) {
@@ -63,11 +62,6 @@ public final class HistoryChecker implements Recorder {
     }
 
     /// Live mode. The caller applies each txn to the reference before it calls {@link #committed}.
-    public static HistoryChecker live(Reference reference) {
-        return live(reference, false, reference::at);
-    }
-
-    /// Live mode.
     ///
     /// @param linearizableReads whether every read must reflect all that any client had seen before the read
     ///     was sent
@@ -92,10 +86,6 @@ public final class HistoryChecker implements Recorder {
     /// The number of replies that were checked or are waiting for their check.
     public long replies() {
         return replies;
-    }
-
-    public long notifications() {
-        return notifications;
     }
 
     // ---- the clients
@@ -151,7 +141,6 @@ public final class HistoryChecker implements Recorder {
                 check(checked, reply.zxid(), reply);
             }
             case ClientEvent.EventReceived(long connection, long _, var notification) -> {
-                notifications++;
                 ReplyChecker checked = at(connection);
                 checked.connectionHistory.onReceived(notification);
                 check(checked, notification.zxid(), notification);

@@ -2,7 +2,6 @@ package io.quorate.simulation.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.protocol.client.Request;
 import java.security.MessageDigest;
@@ -48,14 +47,5 @@ final class Identities {
         List<Identity> more = new ArrayList<>(identities);
         more.add(another);
         return List.copyOf(more);
-    }
-
-    /// Whether the ACL grants READ to any of these identities.
-    static boolean mayRead(List<Acl> acl, List<Identity> identities) {
-        return acl.isEmpty()
-                || acl.stream()
-                        .filter(entry -> (entry.permissions() & Acl.READ) != 0)
-                        .map(Acl::identity)
-                        .anyMatch(reader -> reader.equals(Identity.ANYONE) || identities.contains(reader));
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.simulation.history;
 
-import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
@@ -24,7 +23,6 @@ final class ReplyChecker {
     final ConnectionHistory connectionHistory;
     private final Reference reference;
     private final WatchChecker watchChecker;
-    private final WatchRequests watchRequests;
     private final List<Notification> catchUps = new ArrayList<>();
 
     /// The identities that are authenticated now.
@@ -38,7 +36,6 @@ final class ReplyChecker {
         this.connectionHistory = connectionHistory;
         this.reference = reference;
         watchChecker = new WatchChecker(connectionHistory, commits);
-        watchRequests = new WatchRequests(watchChecker, reference);
     }
 
     void check(ConnectionHistory.Received received) {
@@ -49,13 +46,12 @@ final class ReplyChecker {
                 if (notification.zxid().equals(Zxid.UNKNOWN)) {
                     catchUps.add(notification);
                 } else {
-                    watchChecker.onEvent(notification, this::mayRead, this::couldReadBefore);
+                    watchChecker.onEvent(notification, identities, confirmedIdentities);
                     confirmedIdentities = identities;
                 }
             }
             case ConnectionHistory.Received.Answer(Operation operation, Reply reply) -> {
-                watchChecker.advance(reply.zxid());
-                watchChecker.checkAllReceived(this::couldReadBefore, reply);
+                watchChecker.onReply(reply, confirmedIdentities);
                 confirmedIdentities = identities;
                 checkCatchUpEvents(operation, reply);
                 checkSessionAlive(operation, reply);
@@ -64,19 +60,11 @@ final class ReplyChecker {
         }
     }
 
-    private boolean mayRead(List<Acl> acl) {
-        return Identities.mayRead(acl, identities);
-    }
-
-    private boolean couldReadBefore(List<Acl> acl) {
-        return Identities.mayRead(acl, confirmedIdentities);
-    }
-
     /// Events for changes missed while disconnected arrive right before the reply to setWatches.
     private void checkCatchUpEvents(Operation operation, Reply reply) {
         List<List<Notification>> expected =
                 operation.request instanceof Request.SetWatches setWatches && reply.error() == ErrorCode.OK
-                        ? watchRequests.catchUps(setWatches, reply.zxid(), this::mayRead)
+                        ? watchChecker.restore(setWatches, reference.at(reply.zxid()), identities)
                         : List.of(List.of());
         if (!expected.contains(catchUps)) {
             throw Guarantee.I_WATCH.violation(
@@ -100,13 +88,11 @@ final class ReplyChecker {
         if (operation.isWrite()) {
             checkWrite(operation, reply);
         } else {
-            String problem = watchRequests.handles(operation.request)
-                    ? watchRequests.problemWith(operation.request, reply)
-                    : problemWithRead(operation.request, reply);
+            String problem = problemWithRead(operation.request, reply);
             if (problem != null) {
                 throw Guarantee.I_READ_VALID.violation("%s received %s: %s", operation, reply, problem);
             }
-            watchRequests.updateWatches(operation.request, reply);
+            watchChecker.update(operation.request, reply);
         }
     }
 
@@ -141,7 +127,11 @@ final class ReplyChecker {
                     ? null
                     : "a malformed request must fail with MARSHALLING_ERROR";
         }
-        if (request.op() == OpCode.PING || request.op() == OpCode.SYNC) {
+        if (request instanceof Request.WatchSelection selection) {
+            ErrorCode expected = watchChecker.resultOf(selection);
+            return reply.error() == expected ? null : "expected " + expected;
+        }
+        if (request.op() == OpCode.PING || request.op() == OpCode.SYNC || request instanceof Request.SetWatches) {
             return reply.error() == ErrorCode.OK ? null : "this request cannot fail";
         }
         Requester requester = new Requester(connectionHistory.sessionId, identities);

@@ -1,6 +1,5 @@
 package io.quorate.simulation.reference;
 
-import java.lang.reflect.RecordComponent;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,7 +20,7 @@ public final class DebugText {
             case Record message
             when holdsData(message) ->
                 Stream.of(message.getClass().getRecordComponents())
-                        .map(part -> part.getName() + "=" + of(value(message, part)))
+                        .map(part -> part.getName() + "=" + of(Content.value(message, part)))
                         .collect(Collectors.joining(", ", message.getClass().getSimpleName() + "[", "]"));
             case null, default -> String.valueOf(thing);
         };
@@ -31,14 +30,6 @@ public final class DebugText {
     private static boolean holdsData(Record message) {
         String name = message.getClass().getPackageName();
         return name.startsWith("io.quorate.protocol") || name.equals(DebugText.class.getPackageName());
-    }
-
-    private static @Nullable Object value(Record message, RecordComponent part) {
-        try {
-            return part.getAccessor().invoke(message);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + part + " of a record", e);
-        }
     }
 
     private static String ofData(byte[] data) {

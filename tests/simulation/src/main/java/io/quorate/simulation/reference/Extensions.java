@@ -9,21 +9,14 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Translates the operations of ClickHouse Keeper into check, create and delete txns.
-final class Extensions {
+record Extensions(TentativeState tentative, Requester requester) {
     private static final int ANY = -1;
     private static final Txn NOT_EMPTY = new Txn.Failed(ErrorCode.NOT_EMPTY);
     private static final Txn NO_AUTH = new Txn.Failed(ErrorCode.NO_AUTH);
-
-    private final TentativeState tentative;
-    private final Requester requester;
-
-    Extensions(TentativeState tentative, Requester requester) {
-        this.tentative = tentative;
-        this.requester = requester;
-    }
 
     /// Whether a write targets the virtual znodes under `/keeper`.
     static boolean targetsFeatureNodes(Request request) {
@@ -112,18 +105,9 @@ final class Extensions {
     }
 
     private static List<Long> numbers(Stat stat) {
-        return List.of(
-                stat.czxid(),
-                stat.mzxid(),
-                stat.ctime(),
-                stat.mtime(),
-                (long) stat.version(),
-                (long) stat.cversion(),
-                (long) stat.aversion(),
-                stat.ephemeralOwner(),
-                (long) stat.dataLength(),
-                (long) stat.numChildren(),
-                stat.pzxid());
+        return Content.values(stat).stream()
+                .map(field -> ((Number) Objects.requireNonNull(field)).longValue())
+                .toList();
     }
 
     private Txn createIfNotExists(Request.Create asked) {

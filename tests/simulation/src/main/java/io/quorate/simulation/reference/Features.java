@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// The virtual znodes under `/keeper`, from which clients learn which extension operations the leader supports.
 final class Features {
     private static final StoredStat TOP = new StoredStat(0, 0, 0, 0, 0, 3, 0, 0, 0);
-    private static final SortedNames CHILDREN =
-            new SortedNames(List.of("api_version", "feature_flags", "max_request_size"));
+    private static final List<String> CHILDREN = List.of("api_version", "feature_flags", "max_request_size");
 
     private Features() {}
 
@@ -31,6 +30,6 @@ final class Features {
     }
 
     private static ZnodeVersion leaf(String path, byte[] data) {
-        return new ZnodeVersion(path, data, Acl.READ_ONLY, StoredStat.ZERO, SortedNames.NONE);
+        return new ZnodeVersion(path, data, Acl.READ_ONLY, StoredStat.ZERO, List.of());
     }
 }

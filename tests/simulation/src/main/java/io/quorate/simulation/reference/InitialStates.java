@@ -30,43 +30,33 @@ final class InitialStates {
         StoredStat configStat =
                 new StoredStat(0, configVersion, 0, 0, config == null ? 0 : CONFIG_VERSION, 0, CONFIG_VERSION, 0, 0);
         List<ZnodeVersion> entries = List.of(
-                new ZnodeVersion("/", nothing, Acl.OPEN, StoredStat.ZERO, SortedNames.NONE.with("zookeeper")),
+                new ZnodeVersion("/", nothing, Acl.OPEN, StoredStat.ZERO, List.of("zookeeper")),
+                new ZnodeVersion("/zookeeper", nothing, Acl.OPEN, StoredStat.ZERO, List.of("config", "quota")),
+                new ZnodeVersion("/zookeeper/quota", nothing, Acl.OPEN, StoredStat.ZERO, List.of()),
                 new ZnodeVersion(
-                        "/zookeeper",
-                        nothing,
-                        Acl.OPEN,
-                        StoredStat.ZERO,
-                        SortedNames.NONE.with("config").with("quota")),
-                new ZnodeVersion("/zookeeper/quota", nothing, Acl.OPEN, StoredStat.ZERO, SortedNames.NONE),
-                new ZnodeVersion(
-                        "/zookeeper/config",
-                        config == null ? nothing : config,
-                        Acl.READ_ONLY,
-                        configStat,
-                        SortedNames.NONE));
+                        "/zookeeper/config", config == null ? nothing : config, Acl.READ_ONLY, configStat, List.of()));
         return new VersionStore(Zxid.ZERO.value(), entries, Collections.emptySortedMap());
     }
 
     static VersionStore of(SnapshotSource snapshot) {
         List<ZnodeImage> images = new ArrayList<>();
-        Map<String, SortedNames> children = new TreeMap<>();
+        Map<String, List<String>> children = new TreeMap<>();
         Iterator<ZnodeImage> znodes = snapshot.znodes();
         while (znodes.hasNext()) {
             ZnodeImage image = znodes.next();
             images.add(image);
             String path = pathOf(image);
             if (!path.equals(ZnodePath.ROOT)) {
-                children.merge(
-                        ZnodePath.parent(path),
-                        SortedNames.NONE.with(ZnodePath.name(path)),
-                        (all, one) -> all.with(one.sorted().getFirst()));
+                children.computeIfAbsent(ZnodePath.parent(path), _ -> new ArrayList<>())
+                        .add(ZnodePath.name(path));
             }
         }
         List<ZnodeVersion> entries = new ArrayList<>();
         for (ZnodeImage image : images) {
             String path = pathOf(image);
             List<Acl> acl = image.acl() == null ? Acl.OPEN : image.acl();
-            SortedNames names = children.getOrDefault(path, SortedNames.NONE);
+            List<String> names =
+                    children.getOrDefault(path, List.of()).stream().sorted().toList();
             entries.add(new ZnodeVersion(path, image.data(), acl, image.stat(), names));
         }
         SortedMap<SessionId, Integer> sessions = new TreeMap<>();

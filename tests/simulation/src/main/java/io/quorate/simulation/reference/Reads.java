@@ -14,18 +14,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the replies to reads.
-final class Reads {
+record Reads(State state, Requester requester) {
     private static final String CONFIG = "/zookeeper/config";
     private static final String QUOTA = "/zookeeper/quota/";
     private static final String USAGE = "/zookeeper_stats";
-
-    private final State state;
-    private final Requester requester;
-
-    Reads(State state, Requester requester) {
-        this.state = state;
-        this.requester = requester;
-    }
 
     ExpectedReply answer(Request request) {
         return switch (request) {

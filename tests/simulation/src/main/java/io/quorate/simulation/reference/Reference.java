@@ -7,7 +7,6 @@ import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +35,6 @@ public final class Reference {
     ///
     /// @param config the content of `/zookeeper/config`
     /// @param configVersion the version of the configuration
-    public Reference(byte[] config, long configVersion) {
-        this(config, configVersion, false, ANY);
-    }
-
-    /// Starts with the state of a new server.
-    ///
     /// @param localSessions whether sessions without a createSession txn may send requests
     /// @param maxDepth the maximum tree depth
     public Reference(byte[] config, long configVersion, boolean localSessions, int maxDepth) {
@@ -129,16 +122,6 @@ public final class Reference {
     public List<String> touchedBy(Zxid zxid) {
         VersionStore.Step step = store.step(zxid.value());
         return step == null ? List.of() : step.touched();
-    }
-
-    /// The events that a txn triggers for a single watch, in order, before ACL checks.
-    public List<WatchEvent> eventsFor(WatchKind kind, String path, Zxid zxid) {
-        return matchWatches(List.of(new Watch(kind, path)), zxid).events();
-    }
-
-    /// The events that a txn triggers for a connection's watches, and the watches that remain.
-    public WatchMatches matchWatches(Collection<Watch> watches, Zxid zxid) {
-        return WatchMatcher.of(watches, changesOf(zxid));
     }
 
     /// The expected txn for a write that directly follows `before`. Never predicts SESSION_MOVED, because only

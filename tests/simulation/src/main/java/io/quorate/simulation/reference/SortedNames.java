@@ -1,39 +1,23 @@
 package io.quorate.simulation.reference;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// An immutable sorted set of strings.
-record SortedNames(List<String> sorted) {
-    static final SortedNames NONE = new SortedNames(List.of());
+/// Makes changed copies of immutable sorted lists of distinct strings.
+final class SortedNames {
+    private SortedNames() {}
 
-    SortedNames with(String name) {
+    static List<String> with(List<String> sorted, String name) {
+        List<String> more = new ArrayList<>(sorted);
         int index = Collections.binarySearch(sorted, name);
-        if (index >= 0) {
-            return this;
+        if (index < 0) {
+            more.add(-index - 1, name);
         }
-        int at = -index - 1;
-        String[] more = new String[sorted.size() + 1];
-        for (int i = 0; i < more.length; i++) {
-            more[i] = i < at ? sorted.get(i) : i == at ? name : sorted.get(i - 1);
-        }
-        return new SortedNames(Collections.unmodifiableList(Arrays.asList(more)));
+        return Collections.unmodifiableList(more);
     }
 
-    SortedNames without(String name) {
-        int at = Collections.binarySearch(sorted, name);
-        if (at < 0) {
-            return this;
-        }
-        String[] fewer = new String[sorted.size() - 1];
-        for (int i = 0; i < fewer.length; i++) {
-            fewer[i] = sorted.get(i < at ? i : i + 1);
-        }
-        return new SortedNames(Collections.unmodifiableList(Arrays.asList(fewer)));
-    }
-
-    int size() {
-        return sorted.size();
+    static List<String> without(List<String> sorted, String name) {
+        return sorted.stream().filter(other -> !other.equals(name)).toList();
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
@@ -37,12 +38,12 @@ public final class State {
 
     /// Each session with its timeout in milliseconds.
     public SortedMap<SessionId, Integer> sessions() {
-        return store.sessionsAt(zxid.value());
+        return store.sessions.at(zxid.value(), Collections.emptySortedMap());
     }
 
     /// Whether a txn has closed the session.
     boolean hasEnded(SessionId session) {
-        return store.hasEnded(session, zxid.value());
+        return store.ends.getOrDefault(session, Long.MAX_VALUE) <= zxid.value();
     }
 
     /// The paths of the ephemerals of a session, sorted.
@@ -52,17 +53,17 @@ public final class State {
 
     /// The paths of all containers, sorted.
     public List<String> containers() {
-        return store.containersAt(zxid.value());
+        return store.containers.at(zxid.value(), List.of());
     }
 
     /// The paths of all TTL znodes, sorted.
     public List<String> ttls() {
-        return store.ttlsAt(zxid.value());
+        return store.ttls.at(zxid.value(), List.of());
     }
 
     /// The tree digest, as in a `TxnDigest`.
     public long digest() {
-        return store.digestAt(zxid.value());
+        return store.digests.at(zxid.value(), 0L);
     }
 
     /// Every path, parents before children. Walks the whole tree.

@@ -35,8 +35,8 @@ final class TentativeState implements Znodes {
         return state.ephemeralsOf(session);
     }
 
-    @Override
-    public boolean hasSession(SessionId session) {
+    /// Whether the session is a live global session.
+    boolean hasSession(SessionId session) {
         return state.sessions().containsKey(session);
     }
 

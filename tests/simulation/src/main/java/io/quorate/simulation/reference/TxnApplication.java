@@ -52,7 +52,7 @@ final class TxnApplication {
         long owner = Txn.ownerOf(create, header.session());
         long time = header.timeMillis();
         StoredStat stat = new StoredStat(zxid, zxid, time, time, 0, 0, 0, owner, zxid);
-        znodes.put(path, new ZnodeVersion(path, create.data(), create.acl(), stat, SortedNames.NONE));
+        znodes.put(path, new ZnodeVersion(path, create.data(), create.acl(), stat, List.of()));
 
         int stored = parent.stat().cversion();
         int counted = create.parentCversion() == UNKNOWN_CVERSION ? stored + 1 : create.parentCversion();

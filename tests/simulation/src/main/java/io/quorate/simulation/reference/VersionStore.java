@@ -21,13 +21,13 @@ final class VersionStore implements Znodes {
 
     // Never iterated, so hash order cannot affect a run.
     private final Map<String, Versions<ZnodeVersion>> znodes = new HashMap<>();
-    private final Map<SessionId, Versions<SortedNames>> ephemerals = new HashMap<>();
-    private final Map<SessionId, Long> ends = new HashMap<>();
-    private final Versions<SortedNames> containers = new Versions<>();
-    private final Versions<SortedNames> ttls = new Versions<>();
-    private final Versions<SortedMap<SessionId, Integer>> sessions = new Versions<>();
-    private final Versions<Long> digests = new Versions<>();
-    private final Versions<Step> steps = new Versions<>();
+    private final Map<SessionId, Versions<List<String>>> ephemerals = new HashMap<>();
+    private final Map<Long, Step> steps = new HashMap<>();
+    final Map<SessionId, Long> ends = new HashMap<>();
+    final Versions<List<String>> containers = new Versions<>();
+    final Versions<List<String>> ttls = new Versions<>();
+    final Versions<SortedMap<SessionId, Integer>> sessions = new Versions<>();
+    final Versions<Long> digests = new Versions<>();
 
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> touched = new LinkedHashSet<>();
@@ -48,13 +48,12 @@ final class VersionStore implements Znodes {
         touched.clear();
         new TxnApplication(this, header).apply(txn);
         digests.set(zxid, digest);
-        steps.set(zxid, new Step(List.copyOf(changes), List.copyOf(touched)));
+        steps.put(zxid, new Step(List.copyOf(changes), List.copyOf(touched)));
     }
 
     @Override
     public @Nullable ZnodeVersion find(String path) {
-        Versions<ZnodeVersion> versions = znodes.get(path);
-        return versions == null ? null : versions.latest();
+        return find(path, zxid);
     }
 
     @Override
@@ -88,9 +87,9 @@ final class VersionStore implements Znodes {
         }
     }
 
-    private void index(Versions<SortedNames> names, String path, boolean there) {
-        SortedNames now = orNone(names.latest());
-        names.set(zxid, there ? now.with(path) : now.without(path));
+    private void index(Versions<List<String>> names, String path, boolean there) {
+        List<String> now = names.at(zxid, List.of());
+        names.set(zxid, there ? SortedNames.with(now, path) : SortedNames.without(now, path));
     }
 
     @Override
@@ -99,13 +98,8 @@ final class VersionStore implements Znodes {
     }
 
     @Override
-    public boolean hasSession(SessionId session) {
-        return sessionsAt(zxid).containsKey(session);
-    }
-
-    @Override
     public void putSession(SessionId session, @Nullable Integer timeoutMillis) {
-        SortedMap<SessionId, Integer> now = new TreeMap<>(sessionsAt(zxid));
+        SortedMap<SessionId, Integer> now = new TreeMap<>(sessions.at(zxid, Collections.emptySortedMap()));
         if (timeoutMillis == null) {
             now.remove(session);
             ends.put(session, zxid);
@@ -127,40 +121,13 @@ final class VersionStore implements Znodes {
     }
 
     List<String> ephemeralsOf(SessionId session, long at) {
-        Versions<SortedNames> versions = ephemerals.get(session);
-        return versions == null ? List.of() : orNone(versions.at(at)).sorted();
-    }
-
-    List<String> containersAt(long at) {
-        return orNone(containers.at(at)).sorted();
-    }
-
-    List<String> ttlsAt(long at) {
-        return orNone(ttls.at(at)).sorted();
-    }
-
-    private static SortedNames orNone(@Nullable SortedNames names) {
-        return names == null ? SortedNames.NONE : names;
-    }
-
-    SortedMap<SessionId, Integer> sessionsAt(long at) {
-        SortedMap<SessionId, Integer> found = sessions.at(at);
-        return found == null ? Collections.emptySortedMap() : found;
-    }
-
-    boolean hasEnded(SessionId session, long at) {
-        Long end = ends.get(session);
-        return end != null && end <= at;
-    }
-
-    long digestAt(long at) {
-        Long found = digests.at(at);
-        return found == null ? 0 : found;
+        Versions<List<String>> versions = ephemerals.get(session);
+        return versions == null ? List.of() : versions.at(at, List.of());
     }
 
     /// Null if no txn has this zxid.
     @Nullable
     Step step(long at) {
-        return steps.exactly(at);
+        return steps.get(at);
     }
 }

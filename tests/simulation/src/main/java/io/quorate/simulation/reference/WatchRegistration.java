@@ -5,7 +5,9 @@ import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Computes how requests change the watches of a connection.
@@ -14,7 +16,7 @@ public final class WatchRegistration {
 
     private WatchRegistration() {}
 
-    /// The watches that a request sets, given its result. For setWatches, see {@link #catchUp}. As in
+    /// The watches that a request sets, given its result. For setWatches, see {@link #restore}. As in
     /// ZooKeeper, a multiRead sets no watches.
     public static List<Watch> setBy(Request request, ErrorCode error) {
         return switch (request) {
@@ -58,43 +60,46 @@ public final class WatchRegistration {
         };
     }
 
-    /// The result of setWatches: the events that one-shot watches have missed, in order and without a zxid, and
-    /// the watches that remain.
-    public static WatchMatches catchUp(Request.SetWatches request, State state) {
+    /// Adds the watches of setWatches to `watches`, except for the one-shot watches that have missed an event.
+    ///
+    /// @return those events, in order
+    public static List<WatchEvent> restore(Request.SetWatches request, State state, Set<Watch> watches) {
+        List<Watch> oneShot = new ArrayList<>();
+        request.data().forEach(path -> oneShot.add(new Watch(WatchKind.DATA, path)));
+        request.exist().forEach(path -> oneShot.add(new Watch(WatchKind.EXIST, path)));
+        request.child().forEach(path -> oneShot.add(new Watch(WatchKind.CHILD, path)));
         List<WatchEvent> events = new ArrayList<>();
-        List<Watch> left = new ArrayList<>();
-        long seen = request.relativeZxid();
-        for (String path : request.data()) {
-            ZnodeVersion entry = state.findVisible(path);
-            if (entry == null) {
-                events.add(new WatchEvent(EventType.DELETED, path, List.of()));
-            } else if (entry.stat().mzxid() > seen) {
-                events.add(new WatchEvent(EventType.DATA_CHANGED, path, entry.acl()));
+        for (Watch watch : oneShot) {
+            ZnodeVersion entry = state.findVisible(watch.path());
+            EventType missed = missedEvent(watch.kind(), entry, request.relativeZxid());
+            if (missed == null) {
+                watches.add(watch);
             } else {
-                left.add(new Watch(WatchKind.DATA, path));
+                events.add(new WatchEvent(missed, watch.path(), entry == null ? List.of() : entry.acl()));
             }
         }
-        for (String path : request.exist()) {
-            ZnodeVersion entry = state.findVisible(path);
-            if (entry == null) {
-                left.add(new Watch(WatchKind.EXIST, path));
-            } else {
-                events.add(new WatchEvent(EventType.CREATED, path, entry.acl()));
-            }
+        watches.addAll(persistentIn(request));
+        return events;
+    }
+
+    /// The event that a one-shot watch has missed since the zxid `seen`; null if there is none.
+    private static @Nullable EventType missedEvent(WatchKind kind, @Nullable ZnodeVersion entry, long seen) {
+        if (entry == null) {
+            return kind == WatchKind.EXIST ? null : EventType.DELETED;
         }
-        for (String path : request.child()) {
-            ZnodeVersion entry = state.findVisible(path);
-            if (entry == null) {
-                events.add(new WatchEvent(EventType.DELETED, path, List.of()));
-            } else if (entry.stat().pzxid() > seen) {
-                events.add(new WatchEvent(EventType.CHILDREN_CHANGED, path, entry.acl()));
-            } else {
-                left.add(new Watch(WatchKind.CHILD, path));
-            }
-        }
-        request.persistent().forEach(path -> left.add(new Watch(WatchKind.PERSISTENT, path)));
-        request.persistentRecursive().forEach(path -> left.add(new Watch(WatchKind.PERSISTENT_RECURSIVE, path)));
-        return new WatchMatches(events, left);
+        return switch (kind) {
+            case EXIST -> EventType.CREATED;
+            case CHILD -> entry.stat().pzxid() > seen ? EventType.CHILDREN_CHANGED : null;
+            default -> entry.stat().mzxid() > seen ? EventType.DATA_CHANGED : null;
+        };
+    }
+
+    /// The persistent watches of setWatches, recursive or not.
+    public static Set<Watch> persistentIn(Request.SetWatches request) {
+        Set<Watch> watches = new LinkedHashSet<>();
+        request.persistent().forEach(path -> watches.add(new Watch(WatchKind.PERSISTENT, path)));
+        request.persistentRecursive().forEach(path -> watches.add(new Watch(WatchKind.PERSISTENT_RECURSIVE, path)));
+        return watches;
     }
 
     /// The events for restored persistent watches if the server's history is too short. They are derived from

@@ -9,47 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One immutable version of a znode. Callers must not modify `data`.
-public final class ZnodeVersion {
-    private final String path;
-    private final byte @Nullable [] data;
-    private final List<Acl> acl;
-    private final StoredStat stat;
-    private final SortedNames children;
-    private final long digest;
-
-    ZnodeVersion(String path, byte @Nullable [] data, List<Acl> acl, StoredStat stat, SortedNames children) {
-        this.path = path;
-        this.data = data;
-        this.acl = acl;
-        this.stat = stat;
-        this.children = children;
-        this.digest = Digests.of(path, data, stat);
-    }
-
-    public String path() {
-        return path;
-    }
-
-    public byte @Nullable [] data() {
-        return data;
-    }
-
-    public List<Acl> acl() {
-        return acl;
-    }
-
-    public StoredStat stat() {
-        return stat;
-    }
-
-    /// The sorted names of the children.
-    public List<String> children() {
-        return children.sorted();
-    }
-
-    /// The znode's contribution to the tree digest.
-    public long digest() {
-        return digest;
+///
+/// @param children the sorted names of the children
+/// @param digest the znode's contribution to the tree digest
+public record ZnodeVersion(
+        String path, byte @Nullable [] data, List<Acl> acl, StoredStat stat, List<String> children, long digest) {
+    ZnodeVersion(String path, byte @Nullable [] data, List<Acl> acl, StoredStat stat, List<String> children) {
+        this(path, data, acl, stat, children, Digests.of(path, data, stat));
     }
 
     public boolean isContainer() {
@@ -124,11 +90,12 @@ public final class ZnodeVersion {
     }
 
     ZnodeVersion withChild(String name, int cversion, long zxid) {
-        return new ZnodeVersion(path, data, acl, withChildStat(cversion, zxid), children.with(name));
+        return new ZnodeVersion(path, data, acl, withChildStat(cversion, zxid), SortedNames.with(children, name));
     }
 
     ZnodeVersion withoutChild(String name, long zxid) {
-        return new ZnodeVersion(path, data, acl, withChildStat(stat.cversion(), zxid), children.without(name));
+        return new ZnodeVersion(
+                path, data, acl, withChildStat(stat.cversion(), zxid), SortedNames.without(children, name));
     }
 
     private StoredStat withChildStat(int cversion, long pzxid) {

@@ -15,9 +15,6 @@ sealed interface Znodes permits VersionStore, TentativeState {
     /// The paths a session owns, sorted.
     List<String> ephemeralsOf(SessionId session);
 
-    /// Whether the session is a live global session.
-    boolean hasSession(SessionId session);
-
     /// A null timeout closes the session.
     void putSession(SessionId session, @Nullable Integer timeoutMillis);
 

@@ -30,7 +30,8 @@ final class ScriptedHistory {
     private int counter;
 
     ScriptedHistory(boolean live) {
-        historyChecker = live ? HistoryChecker.live(reference) : HistoryChecker.offline(reference);
+        historyChecker =
+                live ? HistoryChecker.live(reference, false, reference::at) : HistoryChecker.offline(reference);
     }
 
     static Zxid zxid(int counter) {

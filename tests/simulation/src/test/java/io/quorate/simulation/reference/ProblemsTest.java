@@ -115,8 +115,9 @@ final class ProblemsTest {
     @Test
     void theConfigZnodeMatchesTheProduct() {
         byte[] config = "version=100000000".getBytes(StandardCharsets.UTF_8);
-        ZnodeVersion entry = Objects.requireNonNull(
-                new Reference(config, 0x1_0000_0000L).at(Zxid.ZERO).find("/zookeeper/config"));
+        ZnodeVersion entry = Objects.requireNonNull(new Reference(config, 0x1_0000_0000L, false, Integer.MAX_VALUE)
+                .at(Zxid.ZERO)
+                .find("/zookeeper/config"));
         Znode znode = Objects.requireNonNull(Tree.initial()
                 .withConfig("version=100000000", 0x1_0000_0000L, 0)
                 .find("/zookeeper/config"));

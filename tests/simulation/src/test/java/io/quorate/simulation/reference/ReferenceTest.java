@@ -13,8 +13,11 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Tests the reference against explicit expected values.
@@ -46,7 +49,7 @@ final class ReferenceTest {
     }
 
     private List<String> events(WatchKind kind, String path, Zxid zxid) {
-        return reference.eventsFor(kind, path, zxid).stream()
+        return WatchMatcher.fire(new HashSet<>(List.of(new Watch(kind, path))), reference.changesOf(zxid)).stream()
                 .map(event -> event.type() + " " + event.path())
                 .toList();
     }
@@ -155,12 +158,12 @@ final class ReferenceTest {
         Watch once = new Watch(WatchKind.CHILD, "/");
         Zxid created = commit(create("/w", 1));
 
-        WatchMatches notices = reference.matchWatches(List.of(recursive, persistent, once), created);
+        Set<Watch> watches = new LinkedHashSet<>(List.of(recursive, persistent, once));
 
-        assertThat(notices.events())
+        assertThat(WatchMatcher.fire(watches, reference.changesOf(created)))
                 .extracting(WatchEvent::type)
                 .containsExactly(EventType.CREATED, EventType.CHILDREN_CHANGED);
-        assertThat(notices.left()).containsExactly(recursive, persistent);
+        assertThat(watches).containsExactly(recursive, persistent);
     }
 
     @Test

@@ -85,13 +85,12 @@ final class WatchComparison {
         recent.add(zxid, changes);
         history.put(zxid.value(), reference.changesOf(zxid));
         for (int i = 0; i < CONNECTIONS; i++) {
-            WatchMatches due = reference.matchWatches(lists.get(i), zxid);
+            List<WatchEvent> due = WatchMatcher.fire(lists.get(i), reference.changesOf(zxid));
             assertThat(delivered.get(i))
-                    .isEqualTo(due.events().stream()
+                    .isEqualTo(due.stream()
                             .map(event -> event.type() + " " + event.path())
                             .toList());
-            lists.set(i, new HashSet<>(due.left()));
-            eventCount += due.events().size();
+            eventCount += due.size();
         }
     }
 
@@ -113,14 +112,15 @@ final class WatchComparison {
                         FeatureNodes.NONE,
                         DEFAULT_MAX_TXN_BYTES,
                         ReadSettings.DEFAULT));
-        WatchMatches due = WatchRegistration.catchUp(request, reference.at(tree.zxid()));
+        Set<Watch> left = new HashSet<>();
+        List<WatchEvent> due = WatchRegistration.restore(request, reference.at(tree.zxid()), left);
         assertThat(answer.missedEvents())
                 .extracting(said -> said.type() + " " + said.path() + " " + said.zxid())
-                .isEqualTo(Stream.concat(due.events().stream(), missed(request, reference, tree.zxid()))
+                .isEqualTo(Stream.concat(due.stream(), missed(request, reference, tree.zxid()))
                         .filter(event -> event.reaches(requester.identities()))
                         .map(event -> event.type() + " " + event.path() + " " + Zxid.UNKNOWN)
                         .toList());
-        for (Watch watch : due.left()) {
+        for (Watch watch : left) {
             assertThat(fresh.has(1, watch.path(), selector(watch.kind()))).isTrue();
         }
     }
@@ -130,11 +130,9 @@ final class WatchComparison {
         if (!recent.hasAllAfter(request.relativeZxid())) {
             return WatchRegistration.eventsFromStats(request, reference.at(now)).stream();
         }
-        Set<Watch> asked = new HashSet<>();
-        request.persistent().forEach(path -> asked.add(new Watch(WatchKind.PERSISTENT, path)));
-        request.persistentRecursive().forEach(path -> asked.add(new Watch(WatchKind.PERSISTENT_RECURSIVE, path)));
+        Set<Watch> asked = WatchRegistration.persistentIn(request);
         return history.tailMap(request.relativeZxid(), false).values().stream()
-                .flatMap(changes -> WatchMatcher.of(asked, changes).events().stream());
+                .flatMap(changes -> WatchMatcher.fire(asked, changes).stream());
     }
 
     static int selector(WatchKind kind) {

@@ -195,6 +195,12 @@ public final class CheckedWorld {
 
     /// The environment for clients whose requests and replies are checked.
     public ClientEnvironment environment() {
+        return environment(world, entry -> recorder.record(entry));
+    }
+
+    /// The environment for clients in any world, with or without checkers.
+    public static ClientEnvironment environment(World world, Recorder recorder) {
+        EnsembleSettings setting = world.setting();
         List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
         return new ClientEnvironment(
                 world,
@@ -202,7 +208,7 @@ public final class CheckedWorld {
                 servers,
                 setting.tickMillis(),
                 setting.extensions(),
-                entry -> recorder.record(entry),
+                recorder,
                 world.counters(),
                 setting.bytesPerSecond() == 0 ? 0 : LARGE_BYTES,
                 setting.others().isEmpty() ? 0 : setting.others().maxDepth());

@@ -10,16 +10,7 @@ import java.util.Collection;
 ///
 /// A txn counts as applied only while the server is serving. Before that, the tree mirrors the disk and may
 /// contain txns that a leader truncates later.
-final class AppliedChecker {
-    private final Collection<TrackedServer> servers;
-    private final ProposalChecker proposals;
-    private final CommitChecker commits;
-
-    AppliedChecker(Collection<TrackedServer> servers, ProposalChecker proposals, CommitChecker commits) {
-        this.servers = servers;
-        this.proposals = proposals;
-        this.commits = commits;
-    }
+record AppliedChecker(Collection<TrackedServer> servers, ProposalChecker proposals, CommitChecker commits) {
 
     /// Checks a server's tree after a step.
     void stepped(TrackedServer server, Event event, Tree tree) {

@@ -2,28 +2,27 @@ package io.quorate.simulation.checker;
 
 import io.quorate.model.Zxid;
 import io.quorate.simulation.report.Guarantee;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /// The zxids that a server has applied since it began to serve. Tracked independently of {@link TxnHistory}, so that
 /// each detects mistakes in the other. I-TOTAL-ORDER, I-LOCAL-PRIMARY, I-GLOBAL-PRIMARY.
 final class AppliedSequence {
-    private static final int INITIAL_CAPACITY = 64;
-
-    private long[] zxids = new long[INITIAL_CAPACITY];
-    private int length;
+    private final List<Zxid> zxids = new ArrayList<>();
     private boolean open;
     private Zxid base = Zxid.ZERO;
 
     /// Starts a sequence on top of the history that ends at `zxid`.
     void begin(Zxid zxid) {
         base = zxid;
-        length = 0;
+        zxids.clear();
         open = true;
     }
 
     void end() {
         open = false;
-        length = 0;
+        zxids.clear();
     }
 
     /// Whether the server is serving.
@@ -32,7 +31,7 @@ final class AppliedSequence {
     }
 
     Zxid last() {
-        return length == 0 ? base : new Zxid(zxids[length - 1]);
+        return zxids.isEmpty() ? base : zxids.getLast();
     }
 
     void add(TrackedServer server, Zxid zxid) {
@@ -47,14 +46,11 @@ final class AppliedSequence {
             throw Guarantee.I_LOCAL_PRIMARY.violation(
                     "server %s applies %s after %s, skipping earlier proposals of its leader", server, zxid, before);
         }
-        if (length == zxids.length) {
-            zxids = Arrays.copyOf(zxids, 2 * length);
-        }
-        zxids[length++] = zxid.value();
+        zxids.add(zxid);
     }
 
     /// Whether `zxid` was applied. Any zxid up to the start of the sequence counts as applied.
     boolean has(Zxid zxid) {
-        return zxid.isAtMost(base) || Arrays.binarySearch(zxids, 0, length, zxid.value()) >= 0;
+        return zxid.isAtMost(base) || Collections.binarySearch(zxids, zxid) >= 0;
     }
 }

@@ -12,18 +12,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Checks at the end of a run that the ensemble has recovered by itself.
-final class LivenessChecker {
-
-    private final ConfigChainChecker chain;
-    private final CommitChecker commits;
-    private final long timeoutNanos;
-
-    /// @param timeoutNanos the maximum time for a txn to be committed and applied on all servers
-    LivenessChecker(ConfigChainChecker chain, CommitChecker commits, long timeoutNanos) {
-        this.chain = chain;
-        this.commits = commits;
-        this.timeoutNanos = timeoutNanos;
-    }
+///
+/// @param timeoutNanos the maximum time for a txn to be committed and applied on all servers
+record LivenessChecker(ConfigChainChecker chain, CommitChecker commits, long timeoutNanos) {
 
     /// Ignores servers that are not members. A member may be down only if its disk was damaged.
     void check(Iterable<? extends ServerView> views, Map<ServerId, TrackedServer> trackedServers) {

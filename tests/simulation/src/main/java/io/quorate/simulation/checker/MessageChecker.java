@@ -13,25 +13,12 @@ import io.quorate.simulation.report.InvariantViolation;
 import java.util.List;
 
 /// Checks the messages between leaders and learners, and passes them on to the epoch and commit checks.
-final class MessageChecker {
-    private final ProposalChecker proposals;
-    private final CommitChecker commits;
-    private final EpochChecker epochs;
-    private final ConfigChainChecker chain;
-    private final Counters counters;
-
-    MessageChecker(
-            ProposalChecker proposals,
-            CommitChecker commits,
-            EpochChecker epochs,
-            ConfigChainChecker chain,
-            Counters counters) {
-        this.proposals = proposals;
-        this.commits = commits;
-        this.epochs = epochs;
-        this.chain = chain;
-        this.counters = counters;
-    }
+record MessageChecker(
+        ProposalChecker proposals,
+        CommitChecker commits,
+        EpochChecker epochs,
+        ConfigChainChecker chain,
+        Counters counters) {
 
     // ---- received messages
 

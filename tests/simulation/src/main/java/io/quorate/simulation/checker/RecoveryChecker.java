@@ -9,14 +9,7 @@ import java.util.List;
 
 /// Compares the state that a server recovers with the writes that its storage had confirmed. I-DURABLE,
 /// I-RECOVERY, I-EPOCH-PROMISE, I-LOG-CONTIGUOUS.
-final class RecoveryChecker {
-    private final ProposalChecker proposals;
-    private final Counters counters;
-
-    RecoveryChecker(ProposalChecker proposals, Counters counters) {
-        this.proposals = proposals;
-        this.counters = counters;
-    }
+record RecoveryChecker(ProposalChecker proposals, Counters counters) {
 
     void recovered(TrackedServer server, Recovered recovered) {
         TxnHistory found = proposals.require(recovered.tree().zxid(), "recovers", server);

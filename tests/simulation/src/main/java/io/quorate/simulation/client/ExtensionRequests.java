@@ -8,14 +8,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Generates random requests for the extension operations of ClickHouse Keeper.
-final class ExtensionRequests {
+record ExtensionRequests(ClientMemory memory) {
     private static final int NO_LIMIT = -1;
-
-    private final ClientMemory memory;
-
-    ExtensionRequests(ClientMemory memory) {
-        this.memory = memory;
-    }
 
     Request any(RandomGenerator random) {
         return random.nextInt(3) == 0 ? read(random) : write(random);

@@ -9,17 +9,12 @@ import java.util.random.RandomGenerator;
 
 /// Generates requests that would crash a ZooKeeper server, or almost would: deep chains of znodes, created one
 /// by one or in a multi, and quota limits without a subtree.
-final class HarmfulRequests {
+///
+/// @param maxDepth the maximum tree depth that a ZooKeeper server survives
+record HarmfulRequests(int maxDepth) {
     private static final String LINK = "/deep";
     private static final List<String> LIMITS_WITHOUT_SUBTREE = List.of(
             "/zookeeper/zookeeper_limits", "/zookeeper/quota/zookeeper_limits", "/zookeeper/quota/ /zookeeper_limits");
-
-    private final int maxDepth;
-
-    /// @param maxDepth the maximum tree depth that a ZooKeeper server survives
-    HarmfulRequests(int maxDepth) {
-        this.maxDepth = maxDepth;
-    }
 
     Request any(RandomGenerator random) {
         String top = Paths.any(random);

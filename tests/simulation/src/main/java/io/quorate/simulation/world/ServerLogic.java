@@ -11,12 +11,8 @@ import org.jspecify.annotations.Nullable;
 public interface ServerLogic {
     void start(Event.Tick now, Effects effects);
 
-    void step(Event event, Effects effects);
-
     /// @param next the next event of the same batch, or null
-    default void step(Event event, @Nullable Event next, Effects effects) {
-        step(event, effects);
-    }
+    void step(Event event, @Nullable Event next, Effects effects);
 
     long wakeAtNanos();
 
@@ -29,11 +25,6 @@ public interface ServerLogic {
         @Override
         public void start(Event.Tick now, Effects effects) {
             replica.start(now, effects);
-        }
-
-        @Override
-        public void step(Event event, Effects effects) {
-            replica.step(event, effects);
         }
 
         @Override

@@ -134,7 +134,7 @@ final class ModelServer implements ServerLogic {
     }
 
     @Override
-    public void step(Event event, Effects target) {
+    public void step(Event event, @Nullable Event next, Effects target) {
         effects = target;
         handle(event);
         disk.takeTriggeredBugs().forEach(this::reportBug);

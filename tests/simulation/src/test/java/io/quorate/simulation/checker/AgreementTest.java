@@ -89,9 +89,7 @@ class AgreementTest {
     void aFollowerLogsAnEpochsFirstTxnOnlyAfterAllThatItsLeaderHadBefore() {
         ensemble.writeWithoutOne(1, 1);
         ensemble.startElection();
-        ensemble.connect(TWO);
-        ensemble.acceptEpoch(LEADER, 2);
-        ensemble.acceptEpoch(TWO, 2);
+        ensemble.promise(TWO, 2);
         ensemble.save(LEADER, 2, 2);
         ensemble.sendDiffAndNewLeader(TWO, 2);
         ensemble.adopt(TWO, 2);

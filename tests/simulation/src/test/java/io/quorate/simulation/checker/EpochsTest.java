@@ -44,9 +44,7 @@ class EpochsTest {
 
     @Test
     void aSecondLeaderOfAnEpochIsFoundWhenItClaimsIt() {
-        fresh.connect(TWO);
-        fresh.acceptEpoch(LEADER, 1);
-        fresh.acceptEpoch(TWO, 1);
+        fresh.promise(TWO, 1);
         fresh.save(LEADER, 1, 1);
         fresh.emit(ONE, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         fresh.save(ONE, 1, 0);
@@ -102,9 +100,7 @@ class EpochsTest {
 
     @Test
     void anEpochIsAcceptedOnce() {
-        fresh.connect(ONE);
-        fresh.acceptEpoch(LEADER, 1);
-        fresh.acceptEpoch(ONE, 1);
+        fresh.promise(ONE, 1);
         fresh.assertRejects(
                 Guarantee.I_EPOCH_FENCE, ONE, toLeader(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
     }
@@ -121,17 +117,13 @@ class EpochsTest {
         for (ServerId server : new ServerId[] {ONE, TWO, LEADER}) {
             ensemble.apply(server, txn);
         }
-        ensemble.connect(ONE);
-        ensemble.acceptEpoch(LEADER, 2);
-        ensemble.acceptEpoch(ONE, 2);
+        ensemble.promise(ONE, 2);
         ensemble.assertRejects(Guarantee.I_EPOCH_FENCE, ONE, toLeader(new PeerMessage.Ack(txn.zxid())));
     }
 
     @Test
     void aLeaderMayNotHavePromisedALaterEpoch() {
-        fresh.connect(ONE);
-        fresh.acceptEpoch(LEADER, 1);
-        fresh.acceptEpoch(ONE, 1);
+        fresh.promise(ONE, 1);
         fresh.save(LEADER, 1, 1);
         fresh.save(LEADER, 2, 1);
         assertViolates(Guarantee.I_EPOCH_FENCE, () -> fresh.establish(LEADER));
@@ -140,9 +132,7 @@ class EpochsTest {
     private void withAStragglerInEpochTwo() {
         ensemble.writeWithoutOne(1, 1);
         ensemble.startElection();
-        ensemble.connect(ONE);
-        ensemble.acceptEpoch(LEADER, 2);
-        ensemble.acceptEpoch(ONE, 2);
+        ensemble.promise(ONE, 2);
         ensemble.save(LEADER, 2, 2);
         ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         ensemble.sendDiffAndNewLeader(ONE, 2);
@@ -162,9 +152,7 @@ class EpochsTest {
 
     @Test
     void aFollowerAcknowledgesTheLeadersHistoryOnlyOnceItsEpochIsOnDisk() {
-        fresh.connect(ONE);
-        fresh.acceptEpoch(LEADER, 1);
-        fresh.acceptEpoch(ONE, 1);
+        fresh.promise(ONE, 1);
         fresh.save(LEADER, 1, 1);
         fresh.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         fresh.sendDiffAndNewLeader(ONE, 1);

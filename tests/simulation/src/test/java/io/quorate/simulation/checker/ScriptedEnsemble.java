@@ -195,6 +195,13 @@ final class ScriptedEnsemble {
         }
     }
 
+    /// The follower connects, and both it and the leader accept the epoch.
+    void promise(ServerId follower, long epoch) {
+        connect(follower);
+        acceptEpoch(LEADER, epoch);
+        acceptEpoch(follower, epoch);
+    }
+
     void sendDiffAndNewLeader(ServerId follower, long epoch) {
         sendToFollower(
                 follower,

@@ -78,15 +78,7 @@ final class Scenario {
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         listeners.add(trace);
-        List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
-        environment = new ClientEnvironment(
-                world,
-                world.scheduler(),
-                servers,
-                setting.tickMillis(),
-                setting.extensions(),
-                entry -> {},
-                world.counters());
+        environment = CheckedWorld.environment(world, _ -> {});
         world.setInterceptor(rules);
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The sessions of the ensemble with their ephemeral znodes, and with connection and watches if the client is
@@ -37,7 +38,7 @@ record SessionsPage(ServerStats stats) {
     }
 
     private Fields close(String id) throws HttpErrorException {
-        Row wanted = rows(survey()).stream()
+        Row wanted = rows().stream()
                 .filter(row -> row.id().toString().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new HttpErrorException(404, "There is no session " + id + "."));
@@ -49,16 +50,8 @@ record SessionsPage(ServerStats stats) {
         return new Fields().with("closed", id);
     }
 
-    private SessionsAndWatches survey() throws HttpErrorException {
-        SessionsAndWatches survey = stats.sessionsAndWatches();
-        if (survey == null) {
-            throw new HttpErrorException(503, "The server is stopping.");
-        }
-        return survey;
-    }
-
     private Fields list(String search, String sort) throws HttpErrorException {
-        List<Row> all = rows(survey());
+        List<Row> all = rows();
         String wanted = search.strip().toLowerCase(Locale.ROOT);
         List<Row> found = all.stream()
                 .filter(row -> row.matches(wanted))
@@ -87,7 +80,11 @@ record SessionsPage(ServerStats stats) {
         return first.thenComparingLong(row -> row.id().value());
     }
 
-    private List<Row> rows(SessionsAndWatches survey) {
+    private List<Row> rows() throws HttpErrorException {
+        SessionsAndWatches survey = stats.sessionsAndWatches();
+        if (survey == null) {
+            throw new HttpErrorException(503, "The server is stopping.");
+        }
         Map<SessionId, Connections.Row> connections = new HashMap<>();
         for (Connections.Row row : stats.connections().rows()) {
             if (!row.session().equals(SessionId.NONE)) {
@@ -131,9 +128,7 @@ record SessionsPage(ServerStats stats) {
             return search.isEmpty()
                     || id.toString().contains(search)
                     || address().contains(search)
-                    || ephemerals.stream()
-                            .anyMatch(path -> path.toLowerCase(Locale.ROOT).contains(search))
-                    || watches.stream()
+                    || Stream.concat(ephemerals.stream(), watches.stream())
                             .anyMatch(path -> path.toLowerCase(Locale.ROOT).contains(search));
         }
 

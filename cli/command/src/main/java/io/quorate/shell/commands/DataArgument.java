@@ -18,8 +18,9 @@ final class DataArgument {
     /// No server accepts more.
     private static final int MAX_BYTES = 64 * 1024 * 1024;
 
-    static final Flag FILE = new Flag("f", "file", "take the data from a file; - is standard input");
-    static final Flag BASE64 = Flag.of("b", "the data are base64");
+    static final List<Flag> FLAGS = List.of(
+            new Flag("f", "file", "take the data from a file; - is standard input"),
+            Flag.of("b", "the data are base64"));
 
     private DataArgument() {}
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The commands for the ensemble.
 public final class EnsembleCommands {
-    private static final String CONFIG = "/zookeeper/config";
+    static final String CONFIG = "/zookeeper/config";
 
     private EnsembleCommands() {}
 

@@ -57,9 +57,8 @@ final class FileImport {
         Path copy = Files.createTempFile("quorate-import-", null);
         copy.toFile().deleteOnExit();
         try {
-            try (InputStream in = Files.newInputStream(pipe);
-                    OutputStream out = Files.newOutputStream(copy)) {
-                in.transferTo(out);
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                Files.copy(pipe, out);
             }
             from(copy);
         } finally {

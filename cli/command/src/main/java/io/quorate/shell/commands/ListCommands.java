@@ -117,12 +117,11 @@ final class ListCommands {
         Ranking<SubtreeWalk.Found> ranking = new Ranking<>(order(arguments));
         boolean sorts = arguments.has("t") || arguments.has("S") || arguments.has("r");
         // The top itself is not listed.
-        SubtreeWalk.Found found = walk.next();
-        while (found != null) {
-            found = walk.next();
-            if (found != null && sorts) {
+        walk.next();
+        for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
+            if (sorts) {
                 ranking.add(found);
-            } else if (found != null) {
+            } else {
                 row(ZnodePath.name(found.path()), found, shell);
             }
         }

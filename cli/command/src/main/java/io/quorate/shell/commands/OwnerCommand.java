@@ -28,7 +28,6 @@ import java.util.regex.Pattern;
 
 /// `who`: shows the client that owns an ephemeral znode. Requires that the servers allow `cons`.
 final class OwnerCommand {
-    private static final String CONFIG = "/zookeeper/config";
     private static final int TIMEOUT_MILLIS = 3000;
     private static final Pattern SESSION = Pattern.compile("0x[0-9a-fA-F]{1,16}");
 
@@ -83,8 +82,8 @@ final class OwnerCommand {
         Set<ServerAddress> servers = new LinkedHashSet<>();
         Client client = shell.client().unrooted();
         try {
-            String config =
-                    DataText.text(shell.await(client.getData(CONFIG, false)).data());
+            String config = DataText.text(
+                    shell.await(client.getData(EnsembleCommands.CONFIG, false)).data());
             boolean secure = shell.probe().requiresTls();
             for (String address : secure ? secureAddresses(config) : EnsembleCommands.plainAddresses(config)) {
                 // A wildcard address does not identify the server.

@@ -81,11 +81,10 @@ public final class SessionCommands {
             return;
         }
         Command command = Commands.find(arguments.word(0), shell.style());
-        if (command == null && !shell.isZkCli()) {
-            throw Commands.unknown(arguments.word(0));
-        }
         if (command == null) {
-            throw new CommandException("There is no command " + arguments.word(0) + "; `help` lists them all.");
+            throw shell.isZkCli()
+                    ? new CommandException("There is no command " + arguments.word(0) + "; `help` lists them all.")
+                    : Commands.unknown(arguments.word(0));
         }
         if (shell.printsJson()) {
             shell.say(new Fields()

@@ -124,17 +124,16 @@ final class WatchCommands {
                 // The znode was deleted meanwhile, or cannot be read.
             }
         }
-        byte[] found = data;
         if (shell.printsJson()) {
             shell.say(new Fields()
                     .with("event", what)
                     .with("path", path)
                     .with("zxid", "0x" + Long.toHexString(event.zxid()))
-                    .with(JsonLine.data(found)));
+                    .with(JsonLine.data(data)));
         } else {
-            String text = found == null
+            String text = data == null
                     ? ""
-                    : "  " + DataText.text(found).lines().findFirst().orElse("");
+                    : "  " + DataText.text(data).lines().findFirst().orElse("");
             new Output(shell)
                     .line(TIME.format(LocalTime.now(ZoneId.systemDefault()))
                             + "  %-12s  ".formatted(what)

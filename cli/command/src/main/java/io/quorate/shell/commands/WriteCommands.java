@@ -53,8 +53,7 @@ final class WriteCommands {
                         .flag("s", "sequential: append a number to its name")
                         .flag("c", "container: deleted after its last child")
                         .flag("t", "ttl", "deleted if it does not change for this time: 500, 30s, 5m")
-                        .flag(DataArgument.FILE)
-                        .flag(DataArgument.BASE64)
+                        .flags(DataArgument.FLAGS)
                         .examples(
                                 "create /app/greeting 'good morning'",
                                 "create -p /app/jobs/1",
@@ -70,8 +69,7 @@ final class WriteCommands {
                         .words(1, Command.ANY)
                         .flag("p", "create the znode and its parents if they are missing")
                         .flag(VERSION)
-                        .flag(DataArgument.FILE)
-                        .flag(DataArgument.BASE64)
+                        .flags(DataArgument.FLAGS)
                         .flag(stat)
                         .examples(
                                 "set /app/greeting 'good morning'",
@@ -82,8 +80,7 @@ final class WriteCommands {
                                 (arguments, shell) -> set("set", arguments, arguments.has("p"), shell)),
                 Command.named("put", "[-f file] [-b] [-s] path [data]")
                         .words(1, Command.ANY)
-                        .flag(DataArgument.FILE)
-                        .flag(DataArgument.BASE64)
+                        .flags(DataArgument.FLAGS)
                         .flag(stat)
                         .examples("put /app/greeting hello")
                         .does(

@@ -85,15 +85,11 @@ final class ZnodeQuota {
         String node = Quota.ROOT;
         for (String name : rooted.substring(1).split("/", 0)) {
             node += "/" + name;
-            create(node, null);
+            Parents.createIfAbsent(client, node, null, Acl.OPEN);
         }
-        create(Quota.limitsPath(rooted), bytes(text(limits)));
+        Parents.createIfAbsent(client, Quota.limitsPath(rooted), bytes(text(limits)), Acl.OPEN);
         // Servers recount the usage when this znode is created.
-        create(Quota.usagePath(rooted), bytes("count=0,bytes=0"));
-    }
-
-    private void create(String node, byte @Nullable [] data) throws InterruptedException {
-        Parents.createIfAbsent(client, node, data, Acl.OPEN);
+        Parents.createIfAbsent(client, Quota.usagePath(rooted), bytes("count=0,bytes=0"), Acl.OPEN);
     }
 
     private void warn(QuotaText limits) throws InterruptedException {

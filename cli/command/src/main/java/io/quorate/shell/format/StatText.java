@@ -1,5 +1,6 @@
 package io.quorate.shell.format;
 
+import io.quorate.admin.Numbers;
 import io.quorate.model.Stat;
 
 /// Formats a stat.
@@ -10,15 +11,15 @@ public final class StatText {
     public static String forZkCli(Stat stat) {
         return String.join(
                 System.lineSeparator(),
-                "cZxid = " + hex(stat.czxid()),
+                "cZxid = " + Numbers.hex(stat.czxid()),
                 "ctime = " + TimeText.asDate(stat.ctime()),
-                "mZxid = " + hex(stat.mzxid()),
+                "mZxid = " + Numbers.hex(stat.mzxid()),
                 "mtime = " + TimeText.asDate(stat.mtime()),
-                "pZxid = " + hex(stat.pzxid()),
+                "pZxid = " + Numbers.hex(stat.pzxid()),
                 "cversion = " + stat.cversion(),
                 "dataVersion = " + stat.version(),
                 "aclVersion = " + stat.aversion(),
-                "ephemeralOwner = " + hex(stat.ephemeralOwner()),
+                "ephemeralOwner = " + Numbers.hex(stat.ephemeralOwner()),
                 "dataLength = " + stat.dataLength(),
                 "numChildren = " + stat.numChildren());
     }
@@ -32,10 +33,10 @@ public final class StatText {
                         + ", version " + stat.version(),
                 "  children  " + stat.numChildren() + ", version " + stat.cversion(),
                 "  ACL       version " + stat.aversion(),
-                "  created   " + time(stat.ctime(), nowMillis) + "  czxid " + hex(stat.czxid()),
-                "  changed   " + time(stat.mtime(), nowMillis) + "  mzxid " + hex(stat.mzxid()),
+                "  created   " + time(stat.ctime(), nowMillis) + "  czxid " + Numbers.hex(stat.czxid()),
+                "  changed   " + time(stat.mtime(), nowMillis) + "  mzxid " + Numbers.hex(stat.mzxid()),
                 "  owner     " + owner(stat.ephemeralOwner()),
-                "  pzxid     " + hex(stat.pzxid()) + ", the last creation or deletion of a child");
+                "  pzxid     " + Numbers.hex(stat.pzxid()) + ", the last creation or deletion of a child");
     }
 
     private static String time(long millis, long nowMillis) {
@@ -44,10 +45,6 @@ public final class StatText {
 
     /// Servers do not show whether a znode is a container or has a TTL.
     private static String owner(long session) {
-        return session == 0 ? "none" : "session " + hex(session) + " (ephemeral)";
-    }
-
-    private static String hex(long zxid) {
-        return "0x" + Long.toHexString(zxid);
+        return session == 0 ? "none" : "session " + Numbers.hex(session) + " (ephemeral)";
     }
 }

@@ -28,11 +28,6 @@ public record Command(
     /// How many words, other than flags, a command takes. `zkCli.sh` ignores further ones.
     public record WordLimits(int min, int max) {}
 
-    public Command {
-        flags = List.copyOf(flags);
-        examples = List.copyOf(examples);
-    }
-
     public static Builder named(String name, String syntax) {
         return new Builder(name, syntax);
     }
@@ -106,7 +101,7 @@ public record Command(
         }
 
         public Command does(String meaning, Action action) {
-            return new Command(name, syntax, meaning, limits, flags, examples, action);
+            return new Command(name, syntax, meaning, limits, List.copyOf(flags), examples, action);
         }
     }
 }

@@ -61,8 +61,7 @@ public final class CommandHistory {
         if (line.strip().equals("redo") || line.strip().startsWith("redo ")) {
             throw new CommandException("No redoing redos");
         }
-        lines.removeLast();
-        lines.add(line);
+        lines.set(lines.size() - 1, line);
         return line;
     }
 }

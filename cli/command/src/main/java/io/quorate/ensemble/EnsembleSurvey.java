@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -236,10 +235,9 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
 
     /// What is wrong with each server that is not in sync, as one clause.
     String problems() {
-        return contacts.stream()
+        return Sentences.list(contacts.stream()
                 .filter(contact -> !contact.flushes())
                 .filter(contact -> idOf(contact).filter(inSync()::contains).isEmpty())
-                .map(contact -> contact.address() + " " + contact.problem())
-                .collect(Collectors.joining(", "));
+                .map(contact -> contact.address() + " " + contact.problem()));
     }
 }

@@ -202,10 +202,9 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
                                 + running.id().getAsLong() + ".",
                         "Correct the plan.");
             }
-            String missing = running.members().stream()
+            String missing = Sentences.list(running.members().stream()
                     .filter(member -> !planned.contains(member.id()))
-                    .map(ServerEntry::text)
-                    .collect(Collectors.joining(", "));
+                    .map(ServerEntry::text));
             if (!missing.isEmpty()) {
                 findings.error(
                         running.name(),
@@ -228,10 +227,9 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
     // ---- the plan
 
     private void commands() {
-        String missing = Stream.of(direction.stop(), direction.start())
+        String missing = Sentences.list(Stream.of(direction.stop(), direction.start())
                 .filter(action -> !plan.without(action).isEmpty())
-                .map(action -> action + " for " + numbers(plan.without(action)))
-                .collect(Collectors.joining(", "));
+                .map(action -> action + " for " + numbers(plan.without(action))));
         if (!missing.isEmpty()) {
             findings.error("the plan", "Commands are missing: " + missing + ".", "Add the commands.");
         }

@@ -1,5 +1,6 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ForeignConfig;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Checks that a server would start with a zoo.cfg, and that its settings are not risky.
 public record ConfigurationCheck(ConfiguredServer configured, Findings findings) {
@@ -164,10 +164,9 @@ public record ConfigurationCheck(ConfiguredServer configured, Findings findings)
                             "jute.maxbuffer=" + frame + ": a few such requests fill the heap of every server.",
                             "Keep large data elsewhere and their address in a znode.");
         }
-        String keys = configured.entries().keySet().stream()
+        String keys = Sentences.list(configured.entries().keySet().stream()
                 .filter(key -> key.endsWith(".password") || key.endsWith("superDigest"))
-                .sorted()
-                .collect(Collectors.joining(", "));
+                .sorted());
         if (!keys.isEmpty() && configured.file() != null && FileOwners.othersMayRead(configured.file())) {
             file().warning(
                             "Everybody on this machine may read the file, and it holds " + keys + ".",

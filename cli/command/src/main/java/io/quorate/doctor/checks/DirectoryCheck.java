@@ -70,18 +70,16 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
         if (FileOwners.othersMayWrite(folder)) {
             findings.warning(folder, "Everybody on this machine may change what is in it.", "chmod 750 " + folder);
         }
-        List<Path> foreign = new ArrayList<>();
         ownerAccess(folder);
         if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
             return;
         }
-        for (Path file :
-                LocalFiles.list(folder).stream().filter(Files::isRegularFile).toList()) {
-            if (!FileOwners.owner(file).equals(owner)) {
-                foreign.add(file);
-            }
-            ownerAccess(file);
-        }
+        List<Path> files =
+                LocalFiles.list(folder).stream().filter(Files::isRegularFile).toList();
+        files.forEach(this::ownerAccess);
+        List<Path> foreign = files.stream()
+                .filter(file -> !FileOwners.owner(file).equals(owner))
+                .toList();
         if (!foreign.isEmpty()) {
             String more = foreign.size() == 1 ? "" : " and " + (foreign.size() - 1) + " more";
             findings.error(

@@ -31,13 +31,10 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
     }
 
     private boolean legibility() {
-        boolean legible = true;
         if (accepted.problem().isPresent()) {
-            legible = false;
             findings.error(accepted.file(), sentence(accepted), BY_HAND);
         }
         if (current.problem().isPresent()) {
-            legible = false;
             // The current epoch is between that of the history and the accepted one. If these are equal, it is known.
             if (accepted.number().isPresent() && accepted.number().getAsLong() == end.epoch() && end.epoch() > 0) {
                 findings.repairable(
@@ -52,7 +49,7 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
                 findings.error(current.file(), sentence(current), BY_HAND);
             }
         }
-        return legible;
+        return accepted.problem().isEmpty() && current.problem().isEmpty();
     }
 
     private static String sentence(NumberSummary summary) {

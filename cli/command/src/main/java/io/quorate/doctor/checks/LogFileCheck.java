@@ -77,29 +77,23 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
 
     private void tail(LogSummary log) {
         boolean newest = folder.isNewest(log);
-        if (newest && folder.inUse()) {
+        if (log.tail() == LogTail.CLEAN || (newest && folder.inUse())) {
             return;
         }
-        switch (log.tail()) {
-            case CLEAN -> {}
-            case CUT, SCATTERED -> {
-                if (newest) {
-                    findings.note(
-                            log.file(),
-                            "It was being written when the server stopped; what follows byte " + log.validBytes()
-                                    + " was never acknowledged. The next start cuts it there.",
-                            "");
-                } else if (log.tail() == LogTail.CUT) {
-                    findings.note(
-                            log.file(),
-                            "Its last record, at byte " + log.validBytes()
-                                    + ", was cut off. Apache's servers leave it so and go on in the next file.",
-                            "");
-                } else {
-                    report(log, damage(log), FROM_PEERS);
-                }
-            }
-            case DAMAGED -> report(log, damage(log), FROM_PEERS);
+        if (newest && log.tail() != LogTail.DAMAGED) {
+            findings.note(
+                    log.file(),
+                    "It was being written when the server stopped; what follows byte " + log.validBytes()
+                            + " was never acknowledged. The next start cuts it there.",
+                    "");
+        } else if (log.tail() == LogTail.CUT) {
+            findings.note(
+                    log.file(),
+                    "Its last record, at byte " + log.validBytes()
+                            + ", was cut off. Apache's servers leave it so and go on in the next file.",
+                    "");
+        } else {
+            report(log, damage(log), FROM_PEERS);
         }
     }
 

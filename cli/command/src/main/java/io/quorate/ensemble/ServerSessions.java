@@ -11,32 +11,26 @@ import io.quorate.command.Credentials;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The TLS settings, login and credentials for sessions with single servers. Thread-safe.
-public final class ServerSessions {
+public record ServerSessions(
+        Probe probe,
+        UnaryOperator<ClientSettings> secure,
+        @Nullable Credentials credentials) {
     private static final int TIMEOUT_MILLIS = 10_000;
-
-    private final Probe probe;
-    private final UnaryOperator<ClientSettings> secure;
-    private final @Nullable Credentials credentials;
 
     /// @param auth the value of `--auth`; null if there is none
     /// @throws CommandException naming the store, login or credentials that are invalid
     public ServerSessions(ClientConfiguration configuration, @Nullable String auth) {
-        probe = configuration.probe();
-        secure = configuration.sessions();
-        String text = configuration.credentials(auth);
-        credentials = text == null ? null : Credentials.parse(text);
-    }
-
-    Probe probe() {
-        return probe;
-    }
-
-    public @Nullable Credentials credentials() {
-        return credentials;
+        this(
+                configuration.probe(),
+                configuration.sessions(),
+                Optional.ofNullable(configuration.credentials(auth))
+                        .map(Credentials::parse)
+                        .orElse(null));
     }
 
     /// Uses TLS only if four-letter words do.

@@ -32,10 +32,6 @@ record Contact(
     private static final int POLL_MILLIS = 100;
     private static final String CONFIG = "/zookeeper/config";
 
-    Contact(RunningServer server, SessionId session, @Nullable EnsembleConfig config, String obstacle) {
-        this(server, session, config, obstacle, config != null);
-    }
-
     /// Blocks until the server has replied or timed out.
     static Contact make(ServerAddress address, ServerSessions sessions) throws InterruptedException {
         RunningServer server = RunningServer.askBriefly(address, sessions.probe(), TIMEOUT_MILLIS);
@@ -43,7 +39,7 @@ record Contact(
             String obstacle = server.refusal()
                     .map(refusal -> refusal.reason() + ". " + refusal.remedy())
                     .orElse("");
-            return new Contact(server, SessionId.NONE, null, obstacle);
+            return new Contact(server, SessionId.NONE, null, obstacle, false);
         }
         Client client = Client.open(
                 sessions.settings(address).withRequestTimeout(Duration.ofMillis(TIMEOUT_MILLIS)), ignored -> {});
@@ -81,7 +77,7 @@ record Contact(
         } catch (MalformedConfigException e) {
             obstacle = "its " + CONFIG + " is invalid: " + e.getMessage() + ".";
         }
-        return new Contact(server, client.sessionId(), null, obstacle);
+        return new Contact(server, client.sessionId(), null, obstacle, false);
     }
 
     /// Returns false if the server's disk makes no progress in time.

@@ -32,6 +32,7 @@ record Migration(
         Consumer<String> say) {
     private static final Duration PAUSE = Duration.ofMillis(300);
     private static final Duration BRIEF = Duration.ofSeconds(10);
+    private static final String UNCHANGED = "Nothing else was changed.";
 
     /// @param timeout of each step
     /// @param settling how long the ensemble must stay healthy before the next server is stopped
@@ -108,7 +109,8 @@ record Migration(
         if (!away) {
             EnsembleStatus unused = await(
                     "The ensemble is not healthy, so " + server.name() + " was not stopped",
-                    now -> now.problem(Optional.empty()));
+                    now -> now.problem(Optional.empty()),
+                    UNCHANGED);
             awaitCanStop(server);
         }
         boolean mayBeComing = away && progress.isAt(server, Progress.STARTING);
@@ -139,7 +141,7 @@ record Migration(
         }
         if (check.mayChange()) {
             throw new MigrationAborted(server.name() + " could not stop safely within "
-                    + pace.timeout().toSeconds() + " s. " + check.reason() + " Nothing else was changed.");
+                    + pace.timeout().toSeconds() + " s. " + check.reason() + " " + UNCHANGED);
         }
         say.accept("  can it stop? " + check.sentence());
     }
@@ -177,7 +179,8 @@ record Migration(
         }
         await(
                 "The command to stop " + server.name() + " has ended, but the server still replies",
-                now -> now.of(server).isRunning() ? Optional.of("does another program restart it?") : Optional.empty());
+                now -> now.of(server).isRunning() ? Optional.of("does another program restart it?") : Optional.empty(),
+                UNCHANGED);
         say.accept("  stopped after " + seconds(began) + " s");
     }
 
@@ -261,11 +264,6 @@ record Migration(
     private String how(Planned server, String action) {
         String command = plan.command(server, action);
         return command == null ? "" : " (" + command + ")";
-    }
-
-    private EnsembleStatus await(String what, Function<EnsembleStatus, Optional<String>> complaint)
-            throws MigrationAborted, InterruptedException {
-        return await(what, complaint, "Nothing else was changed.");
     }
 
     /// Blocks until there is no complaint.

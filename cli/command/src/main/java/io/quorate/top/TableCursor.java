@@ -82,11 +82,7 @@ final class TableCursor {
 
     /// Moves the selection by so many rows.
     void move(List<Row> rows, int step) {
-        select(rows, find(rows) + step);
-    }
-
-    private void select(List<Row> rows, int wanted) {
-        index = Math.clamp(wanted, 0, Math.max(0, rows.size() - 1));
+        index = Math.clamp(find(rows) + step, 0, Math.max(0, rows.size() - 1));
         selected = rows.isEmpty() ? null : rows.get(index).key();
     }
 

@@ -181,21 +181,21 @@ final class TopScreen {
         this.width = width;
         long now = now(nanos);
         List<AttributedString> lines = new ArrayList<>();
-        lines.add(line(Tone.TITLE, header(now, time), width));
+        lines.add(line(Tone.TITLE, header(now, time)));
         List<Notice> notices = ensemble.notices(now);
         notices.stream()
                 .limit(height < TALL_TERMINAL_ROWS ? 1 : MAX_NOTICES)
-                .forEach(notice -> lines.add(line(notice.tone(), notice.text(), width)));
+                .forEach(notice -> lines.add(line(notice.tone(), notice.text())));
         if (height >= TALL_TERMINAL_ROWS) {
             lines.add(AttributedString.EMPTY);
         }
-        body(lines, width, height - 1, now);
+        body(lines, height - 1, now);
         while (lines.size() < height - 1) {
             lines.add(AttributedString.EMPTY);
         }
         List<AttributedString> all = new ArrayList<>(lines.subList(0, Math.clamp(height - 1, 0, lines.size())));
         String keys = HelpText.footer(view, !ensemble.conditions(now).isEmpty(), width);
-        all.add(prompt == null ? line(Tone.FAINT, keys, width) : line(Tone.TITLE, prompt.line(), width));
+        all.add(prompt == null ? line(Tone.FAINT, keys) : line(Tone.TITLE, prompt.line()));
         return all;
     }
 
@@ -230,9 +230,9 @@ final class TopScreen {
     }
 
     /// @param end the number of lines with the body
-    private void body(List<AttributedString> lines, int width, int end, long now) {
+    private void body(List<AttributedString> lines, int end, long now) {
         if (view == View.HELP) {
-            HelpText.LINES.forEach(text -> lines.add(line(Tone.PLAIN, text, width)));
+            HelpText.LINES.forEach(text -> lines.add(line(Tone.PLAIN, text)));
             return;
         }
         if (view == View.SERVER && server != null) {
@@ -245,17 +245,17 @@ final class TopScreen {
                 lines.add(AttributedString.EMPTY);
             }
         }
-        table(lines, table(now), cursor(), width, end);
+        table(lines, table(now), cursor(), end);
         if (view == View.SERVERS && end - lines.size() > 3) {
             Table paths = PathRows.of(ensemble, now);
             if (!paths.rows().isEmpty()) {
                 lines.add(AttributedString.EMPTY);
-                table(lines, paths, new TableCursor(""), width, end);
+                table(lines, paths, new TableCursor(""), end);
             }
         }
     }
 
-    private void table(List<AttributedString> lines, Table table, TableCursor cursor, int width, int end) {
+    private void table(List<AttributedString> lines, Table table, TableCursor cursor, int end) {
         List<Row> rows = cursor.arranged(table);
         int room = Math.max(1, end - lines.size() - 1 - (table.note().isEmpty() ? 0 : 1));
         List<Row> visible = cursor.visible(rows, room);
@@ -263,15 +263,14 @@ final class TopScreen {
         String selected = cursor == cursor() ? cursor.selected() : null;
         lines.addAll(new TableLayout(table, visible, cursor.sortedBy(), mark, width, colours).lines(selected));
         if (rows.isEmpty()) {
-            lines.add(line(
-                    Tone.FAINT, table.rows().isEmpty() ? "none" : "no row contains '" + cursor.filter() + "'", width));
+            lines.add(line(Tone.FAINT, table.rows().isEmpty() ? "none" : "no row contains '" + cursor.filter() + "'"));
         }
         if (!table.note().isEmpty()) {
-            lines.add(line(Tone.FAINT, table.note(), width));
+            lines.add(line(Tone.FAINT, table.note()));
         }
     }
 
-    private AttributedString line(Tone tone, String text, int width) {
+    private AttributedString line(Tone tone, String text) {
         return new AttributedString(TruncatedText.end(PrintableText.of(text), width), tone.style(colours));
     }
 }

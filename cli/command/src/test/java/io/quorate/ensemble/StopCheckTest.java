@@ -26,12 +26,13 @@ final class StopCheckTest {
     }
 
     private static Contact inSync(int id, String config) throws MalformedConfigException {
-        return new Contact(replying(id, "follower"), new SessionId((long) id << 56), ConfigLines.parse(config), "");
+        return new Contact(
+                replying(id, "follower"), new SessionId((long) id << 56), ConfigLines.parse(config), "", true);
     }
 
     private static Contact silent(int id) {
         var server = new RunningServer(new ServerAddress("127.0.0." + id, 2181), Map.of(), "Read timed out");
-        return new Contact(server, SessionId.NONE, null, "");
+        return new Contact(server, SessionId.NONE, null, "", false);
     }
 
     private static StopCheck check(String name, Contact... contacts) {
@@ -81,7 +82,7 @@ final class StopCheckTest {
 
     @Test
     void aServerThatAdmitsNoSessionIsUnknownAndNotWaitedFor() throws Exception {
-        Contact closed = new Contact(replying(2, "follower"), SessionId.NONE, null, "it rejects the login.");
+        Contact closed = new Contact(replying(2, "follower"), SessionId.NONE, null, "it rejects the login.", false);
         StopCheck check = check("3", inSync(1, members(3)), closed, silent(3));
         assertThat(check.sentence()).isEqualTo("Cannot tell. 127.0.0.2:2181 cannot be checked: it rejects the login.");
         assertThat(check.mayChange()).isFalse();
@@ -89,7 +90,7 @@ final class StopCheckTest {
 
     @Test
     void aStandaloneServerCanNeverStop() throws Exception {
-        StopCheck check = check("127.0.0.1", new Contact(replying(1, "standalone"), SessionId.NONE, null, ""));
+        StopCheck check = check("127.0.0.1", new Contact(replying(1, "standalone"), SessionId.NONE, null, "", false));
         assertThat(check.sentence()).startsWith("No. 127.0.0.1:2181 is standalone");
         assertThat(check.mayChange()).isFalse();
     }

@@ -205,7 +205,6 @@ final class ChapterWriter implements AutoCloseable {
 
     /// Records that all written txns are committed, and that the ensemble had no later txn at `millis`.
     void confirm(long millis, List<Long> servers) throws IOException {
-        flush();
         history.markProven();
         written = written == null ? null : written.extendedTo(last(), millis);
         save(new ChapterIndex(written, true, servers));

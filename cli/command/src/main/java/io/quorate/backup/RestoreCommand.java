@@ -92,23 +92,21 @@ public final class RestoreCommand extends Subcommand {
             restore(before != null ? PointInTime.parse(before).previous() : PointInTime.parse(at == null ? "end" : at));
             return 0;
         } catch (IllegalArgumentException | StorageFailure e) {
-            warn(String.valueOf(e.getMessage()));
-            return 1;
+            return fail(1, String.valueOf(e.getMessage()));
         }
     }
 
     private void checkArguments() {
         int servers = configs.size() + directories.size();
-        String complaint = null;
         if (servers == 0) {
-            complaint = "Where to? Name each server with --config ZOO_CFG or --to DATA_DIR.";
-        } else if (at != null && before != null) {
-            complaint = "Give --at or --before, not both.";
-        } else if (!ids.isEmpty() && (ids.size() != servers || (!configs.isEmpty() && !directories.isEmpty()))) {
-            complaint = "Give --myid once for each --config, or once for each --to.";
+            throw new ParameterException(
+                    commandLine(), "Where to? Name each server with --config ZOO_CFG or --to DATA_DIR.");
         }
-        if (complaint != null) {
-            throw new ParameterException(commandLine(), complaint);
+        if (at != null && before != null) {
+            throw new ParameterException(commandLine(), "Give --at or --before, not both.");
+        }
+        if (!ids.isEmpty() && (ids.size() != servers || (!configs.isEmpty() && !directories.isEmpty()))) {
+            throw new ParameterException(commandLine(), "Give --myid once for each --config, or once for each --to.");
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The directory of an ensemble on this machine, kept between runs of `up`:
 ///
@@ -218,16 +219,9 @@ record EnsembleFiles(Path directory) {
 
     /// Properties files need escapes for backslashes and non-ASCII characters.
     private static String escaped(Path path) {
-        var text = new StringBuilder();
-        for (char c : path.toString().toCharArray()) {
-            if (c == '\\') {
-                text.append("\\\\");
-            } else if (c < ' ' || c > '~') {
-                text.append(String.format("\\u%04x", (int) c));
-            } else {
-                text.append(c);
-            }
-        }
-        return text.toString();
+        String text = path.toString().replace("\\", "\\\\");
+        return text.chars()
+                .mapToObj(c -> c < ' ' || c > '~' ? String.format("\\u%04x", c) : Character.toString(c))
+                .collect(Collectors.joining());
     }
 }

@@ -81,11 +81,8 @@ final class LiveScreen implements Screen {
             return;
         }
         var text = new StringBuilder();
-        if (!drawn.isEmpty() && !(ended && next.isEmpty())) {
-            text.append("\033[")
-                    .append(drawn.size() + 1 + typedLines)
-                    .append("F")
-                    .append(CLEAR_TO_END);
+        if (!drawn.isEmpty() && !ended) {
+            text.append("\033[" + (drawn.size() + 1 + typedLines) + "F" + CLEAR_TO_END);
         }
         text.append(above);
         if (!next.isEmpty()) {

@@ -30,16 +30,13 @@ final class LogFollower {
     List<String> newLines() {
         byte[] chunk;
         try (var log = new RandomAccessFile(file.toFile(), "r")) {
-            if (log.length() < position) {
+            long size = log.length();
+            if (size < position) {
                 // The log was rotated by copying and truncating it.
                 position = 0;
                 unfinished = "";
             }
-            int length = (int) Math.min(CHUNK_BYTES, log.length() - position);
-            if (length <= 0) {
-                return List.of();
-            }
-            chunk = new byte[length];
+            chunk = new byte[(int) Math.min(CHUNK_BYTES, size - position)];
             log.seek(position);
             log.readFully(chunk);
         } catch (IOException e) {

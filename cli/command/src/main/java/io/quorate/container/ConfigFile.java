@@ -52,9 +52,8 @@ record ConfigFile(Container container, String path) {
         if (text().startsWith(header)) {
             return;
         }
-        Files.createDirectories(
-                container.file(String.valueOf(Path.of(path).toAbsolutePath().getParent())));
         Path file = container.file(path);
+        Files.createDirectories(file.getParent());
         if (!Files.isWritable(file)) {
             // An earlier container may have had another user.
             Files.deleteIfExists(file);

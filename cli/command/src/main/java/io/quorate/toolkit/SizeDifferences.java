@@ -13,8 +13,8 @@ record SizeDifferences(PrintWriter out, long bytes, long znodes, boolean all) {
     void print(List<SubtreeSizes> left, List<SubtreeSizes> right) {
         int l = 0;
         int r = 0;
-        while (l < left.size() || r < right.size()) {
-            int order = order(left, l, right, r);
+        while (l < left.size() && r < right.size()) {
+            int order = left.get(l).path().compareTo(right.get(r).path());
             if (order < 0) {
                 oneSided("left", left.get(l++));
             } else if (order > 0) {
@@ -23,16 +23,8 @@ record SizeDifferences(PrintWriter out, long bytes, long znodes, boolean all) {
                 both(left.get(l++), right.get(r++));
             }
         }
-    }
-
-    /// Which list has the next path: the left one if negative, the right one if positive.
-    private static int order(List<SubtreeSizes> left, int l, List<SubtreeSizes> right, int r) {
-        if (l == left.size()) {
-            return 1;
-        }
-        return r == right.size()
-                ? -1
-                : left.get(l).path().compareTo(right.get(r).path());
+        left.subList(l, left.size()).forEach(znode -> oneSided("left", znode));
+        right.subList(r, right.size()).forEach(znode -> oneSided("right", znode));
     }
 
     private void oneSided(String side, SubtreeSizes znode) {

@@ -9,7 +9,8 @@ import org.HdrHistogram.HistogramIterationValue;
 
 /// An immutable snapshot of a histogram. Count and sum are exact; all other values are accurate to about 1 %.
 public final class Distribution {
-    private static final int DIGITS = 2;
+    /// The precision of all histograms: values that differ by less than 1 % may share a bucket.
+    static final int DIGITS = 2;
 
     public static final Distribution EMPTY = new Distribution(new Histogram(DIGITS), 0);
 

@@ -30,15 +30,11 @@ final class HotPaths {
     /// The previous minute; null if it had no accesses.
     private @Nullable Minute previous;
 
-    private record Minute(HeavyHitters paths, long beganNanos) {
-        Minute(long beganNanos) {
-            this(new HeavyHitters(), beganNanos);
-        }
-    }
+    private record Minute(HeavyHitters paths, long beganNanos) {}
 
     HotPaths(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        current = new Minute(nanoClock.getAsLong());
+        current = new Minute(new HeavyHitters(), nanoClock.getAsLong());
     }
 
     /// Only one thread at a time may call this.
@@ -64,7 +60,7 @@ final class HotPaths {
         long age = nowNanos - current.beganNanos();
         if (age >= MINUTE_NANOS) {
             previous = age < 2 * MINUTE_NANOS ? current : null;
-            current = new Minute(nowNanos);
+            current = new Minute(new HeavyHitters(), nowNanos);
             samples = 0;
             sampleWeight = Math.max(1, sampleWeight / 4);
         }

@@ -9,9 +9,6 @@ public final class SharedHistogram {
     /// One hour in microseconds. Larger values are recorded as this value.
     private static final long MAX_VALUE = 3_600_000_000L;
 
-    /// The precision: values that differ by less than 1 % may share a bucket.
-    private static final int DIGITS = 2;
-
     private final AtomicLong sum = new AtomicLong();
     private volatile @Nullable AtomicHistogram histogram;
 
@@ -25,7 +22,7 @@ public final class SharedHistogram {
     private synchronized AtomicHistogram allocate() {
         AtomicHistogram begun = histogram;
         if (begun == null) {
-            begun = new AtomicHistogram(MAX_VALUE, DIGITS);
+            begun = new AtomicHistogram(MAX_VALUE, Distribution.DIGITS);
             histogram = begun;
         }
         return begun;

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A histogram with a single writer, which records a value in a few nanoseconds. Any thread may read or reset it.
 public final class SingleWriterHistogram {
-    private static final int DIGITS = 2;
-
     private final long max;
 
     /// Written last and read first, so that a reader sees all values that the sum includes.
@@ -23,7 +21,7 @@ public final class SingleWriterHistogram {
         long counted = Math.clamp(value, 0, max);
         Histogram values = histogram;
         if (values == null) {
-            values = new Histogram(max, DIGITS);
+            values = new Histogram(max, Distribution.DIGITS);
             histogram = values;
         }
         values.recordValue(counted);

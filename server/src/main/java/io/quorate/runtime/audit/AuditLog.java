@@ -118,11 +118,7 @@ public final class AuditLog implements AutoCloseable {
     public void write(Effect.RequestCompleted completed) {
         add(RequestSize.upperBound(completed.request()), () -> {
             for (String line : AuditEntries.of(completed)) {
-                if (AuditEntries.hasSucceeded(completed)) {
-                    LOG.info(line);
-                } else {
-                    LOG.error(line);
-                }
+                log(line, AuditEntries.hasSucceeded(completed));
             }
         });
     }
@@ -174,12 +170,14 @@ public final class AuditLog implements AutoCloseable {
                 .with("operation", operation)
                 .with("result", result)
                 .toString();
-        add(() -> {
-            if (result.equals(FAILURE)) {
-                LOG.error(line);
-            } else {
-                LOG.info(line);
-            }
-        });
+        add(() -> log(line, !result.equals(FAILURE)));
+    }
+
+    private static void log(String line, boolean successful) {
+        if (successful) {
+            LOG.info(line);
+        } else {
+            LOG.error(line);
+        }
     }
 }

@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Runs the checks of a server in the background, and logs when a condition begins and ends.
 public final class ConditionMonitor {
@@ -86,13 +87,12 @@ public final class ConditionMonitor {
         }
         for (Condition condition : current) {
             if (logged.add(condition.kind())) {
-                String line = "Condition " + condition.kind() + " has begun: " + condition.description() + " "
-                        + condition.advice();
-                if (condition.severity() == Severity.NOTE) {
-                    LOG.info("{}", line);
-                } else {
-                    LOG.warn("{}", line);
-                }
+                LOG.atLevel(condition.severity() == Severity.NOTE ? Level.INFO : Level.WARN)
+                        .log(
+                                "Condition {} has begun: {} {}",
+                                condition.kind(),
+                                condition.description(),
+                                condition.advice());
             }
         }
     }

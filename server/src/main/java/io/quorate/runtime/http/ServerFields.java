@@ -16,6 +16,7 @@ import io.quorate.transport.clients.statistics.Connections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Builds the replies of the commands about this server.
 record ServerFields(ServerStats stats) {
@@ -120,16 +121,10 @@ record ServerFields(ServerStats stats) {
     /// Adds plain and TLS connections as separate lists, as ZooKeeper does.
     private static Fields withConnections(
             Connections connections, Function<Connections.Row, Fields> describe, Fields fields) {
-        return fields.with("connections", describe(connections, false, describe))
-                .with("secure_connections", describe(connections, true, describe));
-    }
-
-    private static List<Fields> describe(
-            Connections connections, boolean encrypted, Function<Connections.Row, Fields> describe) {
-        return connections.rows().stream()
-                .filter(row -> row.encrypted() == encrypted)
-                .map(describe)
-                .toList();
+        Map<Boolean, List<Fields>> encrypted = connections.rows().stream()
+                .collect(Collectors.partitioningBy(
+                        Connections.Row::encrypted, Collectors.mapping(describe, Collectors.toList())));
+        return fields.with("connections", encrypted.get(false)).with("secure_connections", encrypted.get(true));
     }
 
     private Fields statistics(Connections connections) {

@@ -75,13 +75,9 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
             lines = entries(rewritten);
         }
         String named = lines.getOrDefault(KEY, "");
-        try {
-            EnsembleConfig current = named.isEmpty() ? listed(lines) : fromDynamicFile(lines, dynamic(named));
-            EnsembleConfig proposed = rewritten == null || !reconfigurable ? null : proposed(rewritten);
-            return new Configurations(current, proposed == null ? current : proposed);
-        } catch (MalformedConfigException e) {
-            throw new InvalidConfigException(e);
-        }
+        EnsembleConfig current = named.isEmpty() ? listed(lines) : fromDynamicFile(lines, dynamic(named));
+        EnsembleConfig proposed = rewritten == null || !reconfigurable ? null : proposed(rewritten);
+        return new Configurations(current, proposed == null ? current : proposed);
     }
 
     /// Strips a trailing comment from the name. ZooKeeper would treat the comment as part of the name and fail
@@ -114,8 +110,7 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
         return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : null;
     }
 
-    private EnsembleConfig fromDynamicFile(Map<String, String> entries, Path dynamic)
-            throws InvalidConfigException, MalformedConfigException {
+    private EnsembleConfig fromDynamicFile(Map<String, String> entries, Path dynamic) throws InvalidConfigException {
         for (String key : entries.keySet()) {
             if (ConfigLines.isMembership(key)) {
                 throw new InvalidConfigException(
@@ -132,7 +127,7 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
         if (lines.isEmpty()) {
             warnings.accept(dynamic + " lists no servers, so this server belongs to no ensemble.");
         }
-        return ConfigLines.of(lines).withVersion(version(dynamic));
+        return listed(lines).withVersion(version(dynamic));
     }
 
     /// As in ZooKeeper, a file name that does not end with a version has version 0: an operator chose that name.

@@ -3,9 +3,10 @@ package io.quorate.runtime.configuration;
 import io.quorate.model.ServerId;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What a server does by itself, for a supervisor that only starts and stops processes.
@@ -62,16 +63,11 @@ public record SelfManagement(
     }
 
     private static Set<ServerId> permanent(String text, EnsembleConfig listed) throws InvalidConfigException {
-        Set<ServerId> ids = new HashSet<>();
-        boolean allNumbers = true;
-        for (String id : ConfigValues.commaSeparated(text)) {
-            if (id.matches("\\d{1,18}")) {
-                ids.add(new ServerId(Long.parseLong(id)));
-            } else {
-                allNumbers = false;
-            }
-        }
-        if (!allNumbers || ids.size() < MIN_PERMANENT || !listed.voterIds().containsAll(ids)) {
+        List<String> words = ConfigValues.commaSeparated(text);
+        Set<ServerId> ids = words.stream().allMatch(word -> word.matches("\\d{1,18}"))
+                ? words.stream().map(Long::parseLong).map(ServerId::new).collect(Collectors.toSet())
+                : Set.of();
+        if (ids.size() < MIN_PERMANENT || !listed.voterIds().containsAll(ids)) {
             throw InvalidConfigException.badValue(
                     PERMANENT, text, "the ids of two or more participants in this file, such as 1,2,3");
         }

@@ -114,10 +114,7 @@ record StorageSection(ConfigValues values, int maxFrameBytes) {
         if (text == null || text.matches("-\\d{1,9}")) {
             return Duration.ZERO;
         }
-        int digits = 0;
-        while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
-            digits++;
-        }
+        int digits = (int) text.chars().takeWhile(Character::isDigit).count();
         try {
             long amount = Long.parseLong(text.substring(0, digits));
             Duration interval = switch (text.substring(digits).trim().toLowerCase(Locale.ROOT)) {

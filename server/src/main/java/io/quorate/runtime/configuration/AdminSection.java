@@ -22,18 +22,17 @@ record AdminSection(ConfigValues values) {
     private static final int DEFAULT_PORT = 8080;
     private static final int DEFAULT_METRICS_PORT = 7000;
 
-    static Admin read(ConfigValues values) throws InvalidConfigException {
-        AdminSection section = new AdminSection(values);
+    Admin read() throws InvalidConfigException {
         return new Admin(
-                section.enabled(),
+                enabled(),
                 values.property("admin.serverAddress", DEFAULT_HOST),
-                section.port("admin.serverPort", DEFAULT_PORT),
-                section.commandsPath(),
+                port("admin.serverPort", DEFAULT_PORT),
+                commandsPath(),
                 values.propertyFlag("console.changes", false),
-                section.snapshots(),
+                snapshots(),
                 TlsSection.ofAdmin(values),
-                section.token(),
-                section.metrics());
+                token(),
+                metrics());
     }
 
     /// ZooKeeper recognizes only `false`. Here `no`, `off` and `0` also disable the server, as the operator intends.

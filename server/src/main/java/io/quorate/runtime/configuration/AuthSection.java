@@ -37,16 +37,12 @@ final class AuthSection {
     private boolean certificates;
     private boolean sasl;
 
-    private AuthSection(ConfigValues values) {
+    AuthSection(ConfigValues values) {
         this.values = values;
     }
 
     /// @param secureClients whether any `server.N` line has a TLS client port
-    static AuthSettings read(ConfigValues values, boolean secureClients) throws InvalidConfigException {
-        return new AuthSection(values).read(secureClients);
-    }
-
-    private AuthSettings read(boolean secureClients) throws InvalidConfigException {
+    AuthSettings read(boolean secureClients) throws InvalidConfigException {
         boolean skipAcl = values.propertyIs("yes", "skipACL", "no");
         if (skipAcl) {
             values.warn("skipACL=yes: every client may read and change every znode.");

@@ -119,7 +119,7 @@ public final class ConfigReader {
         checkElectionAlgorithm();
         EnsembleSection section = EnsembleSection.read(values, entries, file);
         Timing timing = timing(section.isEnsemble());
-        ServiceSettings service = ServiceSection.read(values, section.isEnsemble());
+        ServiceSettings service = new ServiceSection(values).read(section.isEnsemble());
         ServerId id = self == null ? MyId.read(dataDir) : self;
         SelfManagement selfManagement = SelfManagement.read(values, entries, id);
         section = section.including(selfManagement.temporary());
@@ -132,7 +132,7 @@ public final class ConfigReader {
                 dataDir, logDir == null ? dataDir : logDir, values.propertyFlag("datadir.autocreate", true));
         Storage storage = new StorageSection(values, maxFrameBytes()).read();
         ServerConfig.PeerTiming peers = PeerSection.read(values, timing);
-        AuthSettings auth = AuthSection.read(values, section.hasSecureClients());
+        AuthSettings auth = new AuthSection(values).read(section.hasSecureClients());
         ServerConfig.Znodes znodes = ZnodesSection.read(values, membership.self());
         FailoverSettings failover = FailoverSection.read(values);
         ConfigWarnings.collect(values, entries, system);
@@ -153,8 +153,8 @@ public final class ConfigReader {
                 auth,
                 znodes,
                 Whitelist.read(values),
-                AdminSection.read(values),
-                MonitoringSection.read(values),
+                new AdminSection(values).read(),
+                new MonitoringSection(values).read(),
                 values.warnings());
     }
 
@@ -227,7 +227,7 @@ public final class ConfigReader {
                         1, "globalOutstandingLimit", TransportSettings.DEFAULT_OUTSTANDING, "a number of requests"),
                 values.propertyNumber("nio.sessionlessCnxnTimeout", 10_000, 1, ConfigValues.MILLIS),
                 values.propertyAtLeast(0, "slowRequestMillis", 1000, "milliseconds, or 0 to log none"),
-                ThrottlingSection.read(values, service));
+                new ThrottlingSection(values).read(service));
     }
 
     private @Nullable Integer port(String key) throws InvalidConfigException {

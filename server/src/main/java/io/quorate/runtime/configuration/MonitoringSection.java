@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of optional monitoring: JVM pauses, path statistics and traces.
 record MonitoringSection(ConfigValues values) {
-    static Monitoring read(ConfigValues values) throws InvalidConfigException {
-        MonitoringSection section = new MonitoringSection(values);
-        return new Monitoring(section.pauses(), section.pathReports(), section.traces(), AgeWarnings.read(values));
+    Monitoring read() throws InvalidConfigException {
+        return new Monitoring(pauses(), pathReports(), traces(), AgeWarnings.read(values));
     }
 
     private @Nullable PathReports pathReports() throws InvalidConfigException {

@@ -9,10 +9,9 @@ import io.quorate.runtime.backpressure.ResponseMemoryLimit;
 /// Reads the keys that define how clients are served. A standalone server always serves clients, and all its
 /// sessions are global.
 record ServiceSection(ConfigValues values) {
-    static ServiceSettings read(ConfigValues values, boolean ensemble) throws InvalidConfigException {
-        ServiceSection section = new ServiceSection(values);
+    ServiceSettings read(boolean ensemble) throws InvalidConfigException {
         boolean leaderServes = !values.propertyIs("no", "leaderServes", "yes");
-        NewSessions newSessions = section.newSessions();
+        NewSessions newSessions = newSessions();
         return new ServiceSettings(
                 !ensemble || leaderServes,
                 values.flag("linearizableReads", false),
@@ -21,10 +20,10 @@ record ServiceSection(ConfigValues values) {
                         ServiceSettings.USUAL_WATCH_HISTORY_BYTES,
                         0,
                         "a number of bytes, 0 to keep nothing"),
-                ensemble ? newSessions : section.standaloneSessions(newSessions),
+                ensemble ? newSessions : standaloneSessions(newSessions),
                 ensemble && values.propertyFlag("readonlymode.enabled", false),
-                section.audit(),
-                section.reads());
+                audit(),
+                reads());
     }
 
     /// ZooKeeper has these keys since 3.9.7, with defaults of 1000 reads and 64 MB; earlier releases have no

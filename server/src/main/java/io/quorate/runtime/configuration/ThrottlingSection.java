@@ -10,9 +10,8 @@ record ThrottlingSection(ConfigValues values) {
     private static final String TOKENS = "a number of tokens";
     private static final int DEFAULT_LARGE_REQUESTS_BYTES = 100 << 20;
 
-    static Throttling read(ConfigValues values, ServiceSettings service) {
-        ThrottlingSection section = new ThrottlingSection(values);
-        section.warnAboutIgnored();
+    Throttling read(ServiceSettings service) {
+        warnAboutIgnored();
         int largest =
                 values.propertyNumber("largeRequestThreshold", -1, Integer.MIN_VALUE, "bytes, or -1 for no limit");
         return new Throttling(
@@ -21,7 +20,7 @@ record ThrottlingSection(ConfigValues values) {
                 values.propertyAtLeast(0, "throttled_op_wait_time", 0, ConfigValues.MILLIS + ", or 0 for no limit"),
                 largest > 0 ? largest : -1,
                 values.propertyNumber("largeRequestMaxBytes", DEFAULT_LARGE_REQUESTS_BYTES, 1, "a number of bytes"),
-                section.tokens(service.newSessions() != NewSessions.GLOBAL));
+                tokens(service.newSessions() != NewSessions.GLOBAL));
     }
 
     /// With weights enabled, ZooKeeper measures the bucket's size and fill rate in new global sessions.

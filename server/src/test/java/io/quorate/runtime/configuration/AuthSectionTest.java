@@ -25,7 +25,7 @@ class AuthSectionTest {
     private static final String DIGEST = ZOOKEEPER_PROVIDERS + "DigestAuthenticationProvider";
 
     private static AuthSettings read(String... lines) throws InvalidConfigException {
-        return AuthSection.read(TestConfigs.values(lines), false);
+        return new AuthSection(TestConfigs.values(lines)).read(false);
     }
 
     private static @Nullable Scheme scheme(String name, String... lines) throws InvalidConfigException {
@@ -34,7 +34,7 @@ class AuthSectionTest {
 
     private static List<String> warnings(String... lines) throws InvalidConfigException {
         ConfigValues values = TestConfigs.values(lines);
-        AuthSettings _ = AuthSection.read(values, false);
+        AuthSettings _ = new AuthSection(values).read(false);
         return values.warnings();
     }
 
@@ -94,12 +94,14 @@ class AuthSectionTest {
         Properties system = new Properties();
         system.setProperty("zookeeper.authProvider.a", ENSEMBLE);
 
-        assertThat(AuthSection.read(new ConfigValues(Map.of(), system), false)
+        assertThat(new AuthSection(new ConfigValues(Map.of(), system))
+                        .read(false)
                         .schemes()
                         .named("ensemble"))
                 .isNotNull();
         // The file overrides the system property.
-        assertThat(AuthSection.read(new ConfigValues(Map.of("authProvider.a", DIGEST), system), false)
+        assertThat(new AuthSection(new ConfigValues(Map.of("authProvider.a", DIGEST), system))
+                        .read(false)
                         .schemes()
                         .named("ensemble"))
                 .isNull();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class MonitoringSectionTest {
     private static ServerConfig.Monitoring read(Map<String, String> file) throws InvalidConfigException {
-        return MonitoringSection.read(new ConfigValues(file, new Properties()));
+        return new MonitoringSection(new ConfigValues(file, new Properties())).read();
     }
 
     @Test

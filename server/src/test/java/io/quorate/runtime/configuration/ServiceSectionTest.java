@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ServiceSectionTest {
     private static ReadSettings reads(String... lines) throws InvalidConfigException {
-        return ServiceSection.read(TestConfigs.values(lines), false).reads();
+        return new ServiceSection(TestConfigs.values(lines)).read(false).reads();
     }
 
     @Test

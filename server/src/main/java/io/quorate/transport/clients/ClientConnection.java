@@ -57,7 +57,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final InetSocketAddress remote;
     private final ConnectionTraffic traffic = new ConnectionTraffic();
     private final ResponseDelivery delivery;
-    private final IncomingFrames incoming;
+    private final IncomingFrames incoming = new IncomingFrames();
     private final Outbox outbox;
     private final ConnectionLimits limits;
 
@@ -94,7 +94,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.delivery = delivery;
         this.remote = remote;
-        incoming = new IncomingFrames();
         outbox = new Outbox(channel, listener.waitingOutput());
         limits = new ConnectionLimits(listener.requestThrottle());
     }
@@ -172,7 +171,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         boolean finalOutputPending =
                 phase == Phase.WORD || closeWhenFlushed || (phase == Phase.CLOSING && !channel.isOutputShutdown());
         if (!finalOutputPending) {
-            closeNow();
+            GracefulClose.closeNow(channel);
         }
     }
 
@@ -397,7 +396,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void closeAfterReplies() {
         onLoop(() -> {
             if (!activeWhileDraining && outbox.waitingBytes() == 0) {
-                closeNow();
+                GracefulClose.closeNow(channel);
             } else if (phase != Phase.CLOSING) {
                 flushAndClose();
             }
@@ -418,11 +417,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         GracefulClose.startTimeout(channel);
     }
 
-    /// A failure to close needs no handling: the channel's close future reports the end in any case.
-    private void closeNow() {
-        var unused = channel.close();
-    }
-
     /// Closes the connection at an operator's request. The session may continue on another connection. Thread-safe.
     void disconnect(String detail) {
         onLoop(() -> close(CloseReason.OPERATOR, detail));
@@ -438,7 +432,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             phase = Phase.CLOSING;
             recordClose(reason, detail);
         }
-        closeNow();
+        GracefulClose.closeNow(channel);
     }
 
     /// @param reason null if the close is not to be counted or logged

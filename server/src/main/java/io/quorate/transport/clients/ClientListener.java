@@ -177,7 +177,7 @@ public final class ClientListener implements AutoCloseable {
         InetSocketAddress remote = channel.remoteAddress();
         if (remote == null) {
             // The client has already disconnected.
-            closeNow(channel);
+            GracefulClose.closeNow(channel);
             return;
         }
         InetAddress address = remote.getAddress();
@@ -196,26 +196,22 @@ public final class ClientListener implements AutoCloseable {
         String shortage = DescriptorReserve.shortage(channel, all);
         if (shortage != null) {
             closeLog.count(CloseReason.TOO_FEW_DESCRIPTORS, remote, shortage);
-            closeNow(channel);
+            GracefulClose.closeNow(channel);
             ListenSockets.pauseAccepting(channel.parent());
         } else if (limits.total() > 0 && all > limits.total()) {
             closeLog.count(CloseReason.TOO_MANY, remote, "Too many connections - max is " + limits.total());
-            closeNow(channel);
+            GracefulClose.closeNow(channel);
         } else if (limits.perAddress() > 0 && fromAddress > limits.perAddress()) {
             closeLog.count(
                     CloseReason.TOO_MANY_FROM_ADDRESS,
                     remote,
                     "Too many connections from " + address + " - max is " + limits.perAddress());
-            closeNow(channel);
+            GracefulClose.closeNow(channel);
         } else {
             connections.put(connection.id(), connection);
             encryption.accept(channel);
             channel.pipeline().addLast(connection);
         }
-    }
-
-    private static void closeNow(SocketChannel channel) {
-        var unused = channel.close();
     }
 
     // ---- monitoring and administration

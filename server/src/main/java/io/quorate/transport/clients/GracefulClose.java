@@ -39,7 +39,8 @@ final class GracefulClose {
         });
     }
 
-    private static void closeNow(SocketChannel channel) {
+    /// Does not wait for the peer. A failure needs no handling: the channel's close future reports the end in any case.
+    static void closeNow(SocketChannel channel) {
         var unused = channel.close();
     }
 

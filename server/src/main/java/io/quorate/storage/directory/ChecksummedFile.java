@@ -50,9 +50,13 @@ public final class ChecksummedFile extends SmallFile {
     }
 
     static String withChecksum(String lines) {
+        return lines + HexFormat.of().toHexDigits((int) checksumOf(lines.getBytes(ISO_8859_1))) + "\n";
+    }
+
+    static long checksumOf(byte[] bytes) {
         CRC32 checksum = new CRC32();
-        checksum.update(lines.getBytes(ISO_8859_1));
-        return lines + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n";
+        checksum.update(bytes);
+        return checksum.getValue();
     }
 
     /// Replaces the file atomically and durably.

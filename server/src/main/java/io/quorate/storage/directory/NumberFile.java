@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.OptionalLong;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /// A file that holds one non-negative decimal number.
@@ -118,8 +117,7 @@ public final class NumberFile extends SmallFile {
     }
 
     private String textOf(long number) {
-        CRC32 checksum = new CRC32();
-        checksum.update((name + number).getBytes(StandardCharsets.UTF_8));
-        return number + "\n" + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n";
+        long checksum = ChecksummedFile.checksumOf((name + number).getBytes(StandardCharsets.UTF_8));
+        return number + "\n" + HexFormat.of().toHexDigits((int) checksum) + "\n";
     }
 }

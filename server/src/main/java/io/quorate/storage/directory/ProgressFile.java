@@ -7,7 +7,6 @@ import io.quorate.protocol.peer.Progress;
 import io.quorate.storage.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.zip.CRC32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +26,7 @@ public record ProgressFile(Disk disk, Path path) {
             }
             JuteReader in = new JuteReader(disk.readBytes(path, 0, MAX_BYTES));
             byte[] body = in.readBuffer();
-            if (body != null && in.readLong() == checksumOf(body)) {
+            if (body != null && in.readLong() == ChecksummedFile.checksumOf(body)) {
                 return Progress.read(new JuteReader(body));
             }
         } catch (IOException | MalformedException unreadable) {
@@ -51,14 +50,8 @@ public record ProgressFile(Disk disk, Path path) {
         byte[] body = inner.toByteArray();
         JuteWriter out = new JuteWriter();
         out.writeBuffer(body);
-        out.writeLong(checksumOf(body));
+        out.writeLong(ChecksummedFile.checksumOf(body));
         return out.toByteArray();
-    }
-
-    private static long checksumOf(byte[] body) {
-        CRC32 checksum = new CRC32();
-        checksum.update(body);
-        return checksum.getValue();
     }
 
     @Override

@@ -92,6 +92,9 @@ public final class PeerDialer {
     }
 
     private void resolve(InetSocketAddress address, int attempt) {
+        if (done) {
+            return;
+        }
         Thread.ofVirtual().name("resolve " + address.getHostString()).start(() -> {
             InetSocketAddress resolved = new InetSocketAddress(address.getHostString(), address.getPort());
             EventLoops.execute(loop, () -> connect(address, resolved, attempt));
@@ -157,14 +160,7 @@ public final class PeerDialer {
         }
         int pauseMillis = retryPolicy.pauseMillisAfter(attempt);
         if (attempt < retryPolicy.count() && remainingMillis() > pauseMillis) {
-            var unused = loop.schedule(
-                    () -> {
-                        if (!done) {
-                            resolve(address, attempt + 1);
-                        }
-                    },
-                    pauseMillis,
-                    TimeUnit.MILLISECONDS);
+            var unused = loop.schedule(() -> resolve(address, attempt + 1), pauseMillis, TimeUnit.MILLISECONDS);
         } else if (--addressesLeft == 0) {
             fail(reason);
         }

@@ -125,8 +125,7 @@ final class ElectionConnection extends ByteToMessageDecoder {
     private void close(String reason) {
         if (!closed) {
             closed = true;
-            ElectionPeer from = peer;
-            String remote = from == null ? String.valueOf(channel.remoteAddress()) : "server " + from.peer();
+            String remote = peer == null ? String.valueOf(channel.remoteAddress()) : "server " + peer.peer();
             port.warnings().log("Closing the election connection with {}: {}", remote, reason);
             var unused = channel.close();
         }

@@ -134,8 +134,7 @@ public final class ElectionPort implements AutoCloseable {
             return;
         }
         EventLoops.execute(loop, () -> {
-            ElectionPeer peer = peers.get(to);
-            if (peer != null || members.containsKey(to)) {
+            if (peers.containsKey(to) || members.containsKey(to)) {
                 peerOf(to).send(framed(notification));
             }
         });

@@ -1,6 +1,7 @@
 package io.quorate.transport.sasl;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.quorate.sasl.Login;
@@ -65,9 +66,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
         int bytes = packet.bytes();
         int from = in.readerIndex();
         if (preambleBytes > 0) {
-            byte[] kept = new byte[preambleBytes];
-            in.getBytes(from, kept);
-            in.setBytes(from + bytes, kept);
+            in.setBytes(from + bytes, ByteBufUtil.getBytes(in, from, preambleBytes));
         }
         in.skipBytes(bytes);
     }

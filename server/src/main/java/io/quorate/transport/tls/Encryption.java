@@ -46,11 +46,8 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
 
     /// Sets up TLS on an accepted connection.
     public void accept(Channel channel) {
-        Certificates keys = certificates;
-        if (keys != null && alsoPlain) {
-            channel.pipeline().addLast(new TlsDetector(keys));
-        } else if (keys != null) {
-            channel.pipeline().addLast(accepting(keys, channel));
+        if (certificates != null) {
+            channel.pipeline().addLast(alsoPlain ? new TlsDetector(certificates) : accepting(certificates, channel));
         }
     }
 

@@ -47,9 +47,8 @@ final class PendingTls extends ChannelDuplexHandler {
         if (timeout != null) {
             timeout.cancel(false);
         }
-        for (ByteBuf bytes = held.poll(); bytes != null; bytes = held.poll()) {
-            bytes.release();
-        }
+        held.forEach(ByteBuf::release);
+        held.clear();
     }
 
     private void end(ChannelHandlerContext context) {

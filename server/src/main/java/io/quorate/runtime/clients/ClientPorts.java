@@ -61,9 +61,8 @@ public final class ClientPorts {
         int port = listen(config.clients().host(), config.clients().port(), clients.defaultPort());
         int securePort = NONE;
         if (tls != null && secure.certificates() != null) {
-            ListeningPort listener = clients.port(secure);
-            securePort = listen(tls.host(), tls.port(), listener);
-            secureListener = listener;
+            secureListener = clients.port(secure);
+            securePort = listen(tls.host(), tls.port(), secureListener);
         }
         stats.setClientListener(clients, port, securePort);
         return clients;
@@ -93,7 +92,6 @@ public final class ClientPorts {
         Member own = own();
         ServerConfig.Clients plain = config.clients();
         ServerConfig.ClientTls tls = config.clientTls();
-        ListeningPort secure = secureListener;
         return new ClientPortBinding(
                 config.membership().self(),
                 new RebindablePort(
@@ -102,11 +100,11 @@ public final class ClientPorts {
                         address(plain.host(), plain.port()),
                         own != null && own.clientAddress() != null,
                         stats::setClientPort),
-                tls == null || secure == null
+                tls == null || secureListener == null
                         ? null
                         : new RebindablePort(
                                 "TLS clients",
-                                secure,
+                                secureListener,
                                 address(tls.host(), tls.port()),
                                 own != null && own.secureClientAddress() != null,
                                 stats::setSecureClientPort));

@@ -156,7 +156,6 @@ final class BackgroundCheck implements Runnable {
     }
 
     private boolean tryToHeal(FileDamage damage) throws IOException, InterruptedException {
-        Boolean isHealed = checkpoints.take((roll, tree) -> maintenance.heal(damage, roll, tree));
-        return isHealed != null && isHealed;
+        return Boolean.TRUE.equals(checkpoints.take((roll, tree) -> maintenance.heal(damage, roll, tree)));
     }
 }

@@ -54,19 +54,17 @@ public final class MissedTxns implements LongMessage {
 
     @Override
     public byte @Nullable [] next() throws IOException {
-        HistoryReader source = txns;
-        if (source == null) {
-            source = log.history(command.from(), command.upTo());
-            txns = source;
+        if (txns == null) {
+            txns = log.history(command.from(), command.upTo());
         }
         out.reset();
-        Entry txn = source.next();
-        if (txn != null && !source.before().equals(command.from())) {
+        Entry txn = txns.next();
+        if (txn != null && !txns.before().equals(command.from())) {
             throw new IOException("the log files do not hold the txn " + command.from());
         }
         while (txn != null) {
             PeerCodec.writeCommitted(txn.zxid(), txn.bytes(), out);
-            txn = out.size() < chunkBytes ? source.next() : null;
+            txn = out.size() < chunkBytes ? txns.next() : null;
         }
         return out.size() == 0 ? null : out.toByteArray();
     }

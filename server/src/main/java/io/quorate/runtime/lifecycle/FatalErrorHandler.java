@@ -28,7 +28,6 @@ public final class FatalErrorHandler {
     /// Runs `work`, and stops the server if it throws.
     ///
     /// @param defaultCode determines the exit code, unless the failure is a `StorageFailure`
-    @SuppressWarnings("CatchAndPrintStackTrace")
     public void runGuarded(String threadName, FailureKind defaultCode, Runnable work) {
         try {
             work.run();

@@ -2,7 +2,6 @@ package io.quorate.runtime.lifecycle;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.jspecify.annotations.Nullable;
 
 /// Stops the parts of a server in the reverse order of their start.
 public final class ShutdownSequence {
@@ -18,8 +17,7 @@ public final class ShutdownSequence {
 
     /// Stops all added parts. A second call does nothing.
     public synchronized void stop() {
-        @Nullable Part part;
-        while ((part = started.poll()) != null) {
+        for (Part part = started.poll(); part != null; part = started.poll()) {
             try {
                 part.stop();
             } catch (InterruptedException e) {

@@ -206,9 +206,7 @@ public final class ReplicaMetrics {
 
     /// Called after the last effect of a batch.
     void endBatch() {
-        if (event != null) {
-            finishEvent();
-        }
+        finishEvent();
         if (loggedTxns > 0) {
             measurements.count(leads() ? Metric.PROPOSAL_COUNT : Metric.LEARNER_PROPOSAL_RECEIVED_COUNT, loggedTxns);
             measurements.txnTimes().reached(Stage.LOGGED, lastLogged);

@@ -38,15 +38,13 @@ final class StopQueue implements AutoCloseable {
     /// Enters the queue, unless this server is in it, and returns the queue.
     List<ServerId> enterAndRead() throws IOException {
         try {
-            LocalServer.Session current = session;
-            if (current == null) {
-                current = server.openSession();
-                session = current;
+            if (session == null) {
+                session = server.openSession();
                 String path = ZnodePath.child(PARENT, "stopping-" + self + "-");
-                current.call(new Request.Create(
+                session.call(new Request.Create(
                         OpCode.CREATE, path, new byte[0], List.copyOf(Acl.READ_ONLY), EPHEMERAL_SEQUENTIAL, 0));
             }
-            var children = (Response.Names) current.call(new Request.Watchable(OpCode.GET_CHILDREN, PARENT, false));
+            var children = (Response.Names) session.call(new Request.Watchable(OpCode.GET_CHILDREN, PARENT, false));
             return order(children.names(), self);
         } catch (IOException e) {
             close();

@@ -38,13 +38,10 @@ final class TemporaryVoters {
         maxAbsenceNanos = TimeUnit.MILLISECONDS.toNanos(ABSENCE_LIMITS * initMillis);
     }
 
-    /// Makes this server a voter, if it is a temporary one and has the leader's history.
+    /// Makes this server a voter, if it is a temporary one. It must be serving, so that it has the leader's history.
     void join(Status now) throws IOException {
         Member own = settings.temporary();
-        if (own != null
-                && now.serving()
-                && !now.config().isVoter(self)
-                && now.config().groups() == null) {
+        if (own != null && !now.config().isVoter(self) && now.config().groups() == null) {
             String line = "server." + self + "=" + own.specification();
             server.send(new Request.Reconfig(line, null, null, now.config().version()));
             LOG.info("Joined the ensemble as a voter");

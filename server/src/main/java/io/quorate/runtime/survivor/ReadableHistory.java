@@ -51,13 +51,7 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
             RecoveredState<Tree> loaded = trial.loadToleratingDamage(new TreeRecovery(forms));
             String problem = trial.damage();
             if (problem != null) {
-                return readDamaged(
-                        new OverlayDisk(real),
-                        trial.snapshotDirectory(),
-                        trial.logDirectory(),
-                        settings,
-                        forms,
-                        problem);
+                return readDamaged(new OverlayDisk(real), trial, forms, problem);
             }
             List<LoggedTxn> recent = loaded.recent();
             return new ReadableHistory(loaded.state(), timeOf(recent.isEmpty() ? null : recent.getLast()), List.of());
@@ -68,9 +62,11 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
         return txn == null ? null : Instant.ofEpochMilli(txn.header().timeMillis());
     }
 
-    private static ReadableHistory readDamaged(
-            Disk disk, Path snapshots, Path logs, StorageSettings settings, TtlForms forms, String problem)
+    private static ReadableHistory readDamaged(Disk disk, DataDirectory trial, TtlForms forms, String problem)
             throws IOException {
+        Path snapshots = trial.snapshotDirectory();
+        Path logs = trial.logDirectory();
+        StorageSettings settings = trial.settings();
         try {
             new LogRepair(disk, logs, settings).repair(Zxid.ZERO);
         } catch (StorageFailure ignored) {

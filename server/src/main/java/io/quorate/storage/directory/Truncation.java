@@ -46,14 +46,14 @@ final class Truncation {
         if (base == null) {
             throw new MissingZxidException(zxid, "no readable snapshot in " + snapshotDirectory + " is that old");
         }
-        ZxidSearch search = new ZxidSearch(base.equals(zxid));
+        ZxidSearch search = new ZxidSearch();
         try {
             new LogReplayer(disk, LogFile.in(disk, logDirectory), settings.maxRecordBytes(), base, search).replay();
         } catch (StorageFailure gap) {
             // ZooKeeper, and an interrupted installation, leave snapshots from which the log does not continue.
             throw new MissingZxidException(zxid, String.valueOf(gap.getMessage()));
         }
-        if (!search.found) {
+        if (!base.equals(zxid) && !search.found) {
             throw new MissingZxidException(zxid, "it is not in the log after the snapshot at " + base);
         }
     }
@@ -109,10 +109,6 @@ final class Truncation {
     private final class ZxidSearch implements LogReplayer.Visitor {
         private boolean found;
         private @Nullable Entry last;
-
-        ZxidSearch(boolean found) {
-            this.found = found;
-        }
 
         @Override
         public void covered(Entry entry) {}

@@ -33,7 +33,10 @@ final class CallQueue {
     private final List<Call> credentials = new ArrayList<>();
 
     private int lastXid;
-    private boolean connected;
+
+    /// Written under the lock.
+    private volatile boolean connected;
+
     private @Nullable Failure end;
 
     void add(Call call) {
@@ -119,12 +122,7 @@ final class CallQueue {
     }
 
     boolean isConnected() {
-        lock.lock();
-        try {
-            return connected;
-        } finally {
-            lock.unlock();
-        }
+        return connected;
     }
 
     /// The call that a reply belongs to.

@@ -123,16 +123,14 @@ final class JsonReader {
     }
 
     private void skipEscape() throws MalformedException {
-        if (!skipOneOf("u")) {
-            if (!skipOneOf(ESCAPES)) {
-                throw expected("an escape");
+        if (skipOneOf("u")) {
+            for (int i = 0; i < 4; i++) {
+                if (!skipOneOf("0123456789abcdefABCDEF")) {
+                    throw expected("a hexadecimal digit");
+                }
             }
-            return;
-        }
-        for (int i = 0; i < 4; i++) {
-            if (!skipOneOf("0123456789abcdefABCDEF")) {
-                throw expected("a hexadecimal digit");
-            }
+        } else if (!skipOneOf(ESCAPES)) {
+            throw expected("an escape");
         }
     }
 

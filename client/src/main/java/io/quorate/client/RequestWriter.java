@@ -36,10 +36,10 @@ final class RequestWriter implements Runnable {
             while (calls.isConnected()) {
                 CallQueue.@Nullable Sent next = calls.take(pingNanos);
                 if (next == null) {
-                    frame(ClientCodec.PING_XID, new Request.Bare(OpCode.PING));
+                    frame(ClientCodec.PING_XID, new Request.Bare(OpCode.PING), out);
                 }
                 while (next != null) {
-                    int bytes = frame(next.xid(), next.call().request());
+                    int bytes = frame(next.xid(), next.call().request(), out);
                     next.call().sizeBytes().set(bytes);
                     next = out.size() < BATCH_BYTES ? calls.take(0) : null;
                 }
@@ -54,7 +54,7 @@ final class RequestWriter implements Runnable {
     }
 
     /// @return its size in bytes
-    private int frame(int xid, Request request) {
+    static int frame(int xid, Request request, JuteWriter out) {
         int begin = out.beginBuffer();
         ClientCodec.writeRequest(xid, request, out);
         out.endBuffer(begin);

@@ -22,9 +22,7 @@ public record Sasl(Login login, @Nullable String principal, String service, bool
             byte[] token = exchange.initialToken();
             for (int xid = 1; token != null; xid++) {
                 JuteWriter out = new JuteWriter();
-                int begin = out.beginBuffer();
-                ClientCodec.writeRequest(xid, new Request.Sasl(token), out);
-                out.endBuffer(begin);
+                RequestWriter.frame(xid, new Request.Sasl(token), out);
                 connection.send(out);
                 ClientCodec.ReplyFrame reply = ClientCodec.readReply(connection.receive());
                 if (reply.errorCode() != 0) {

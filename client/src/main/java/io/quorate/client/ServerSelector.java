@@ -48,10 +48,6 @@ final class ServerSelector {
         return List.copyOf(shuffled);
     }
 
-    int size() {
-        return order.size();
-    }
-
     /// Thread-safe.
     List<ServerAddress> all() {
         return order;

@@ -221,7 +221,7 @@ final class Session {
     }
 
     private int connectTimeoutMillis() {
-        return Math.max(1, settings.sessionTimeoutMillis() / servers.size());
+        return Math.max(1, settings.sessionTimeoutMillis() / servers.all().size());
     }
 
     /// @return whether the session continues over this connection

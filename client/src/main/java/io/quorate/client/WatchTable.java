@@ -122,8 +122,7 @@ final class WatchTable {
             if (above.length() <= 1) {
                 return false;
             }
-            int slash = above.lastIndexOf('/');
-            above = slash <= 0 ? "/" : above.substring(0, slash);
+            above = io.quorate.model.ZnodePath.parent(above);
         }
         return true;
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -153,8 +154,7 @@ public final class Login implements AutoCloseable {
         if (current != null) {
             return current;
         }
-        String configured = options.get("principal");
-        return configured == null ? options.get("username") : configured;
+        return options.getOrDefault("principal", options.get("username"));
     }
 
     interface Action<T extends @Nullable Object> {
@@ -187,11 +187,9 @@ public final class Login implements AutoCloseable {
     /// Renews the ticket until interrupted. A login that only accepts connections has no ticket to renew.
     private void renew() {
         try {
-            KerberosTicket ticket = ticket();
-            while (ticket != null) {
+            for (KerberosTicket ticket = ticket(); ticket != null; ticket = ticket()) {
                 Thread.sleep(untilRenewal(ticket, Instant.now()));
                 renewOnce();
-                ticket = ticket();
             }
         } catch (InterruptedException ignored) {
             // The login was closed.
@@ -226,11 +224,7 @@ public final class Login implements AutoCloseable {
 
     /// Returns the ticket-granting ticket, or null if there is none.
     private @Nullable KerberosTicket ticket() {
-        Subject current = subject;
-        if (current == null) {
-            return null;
-        }
-        return current.getPrivateCredentials(KerberosTicket.class).stream()
+        return Objects.requireNonNull(subject).getPrivateCredentials(KerberosTicket.class).stream()
                 .filter(ticket -> ticket.getServer().getName().startsWith("krbtgt/"))
                 .findFirst()
                 .orElse(null);

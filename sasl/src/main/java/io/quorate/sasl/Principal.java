@@ -1,9 +1,9 @@
 package io.quorate.sasl;
 
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.sasl.SaslException;
-import org.jspecify.annotations.Nullable;
 
 /// A Kerberos principal: `service`, `service@REALM` or `service/host@REALM`.
 ///
@@ -18,11 +18,8 @@ record Principal(String service, String host, String realm) {
         if (!matcher.matches()) {
             throw new SaslException("\"" + text + "\" is not a Kerberos principal; expected name/host@REALM");
         }
-        return new Principal(matcher.group(1), orEmpty(matcher.group(2)), orEmpty(matcher.group(3)));
-    }
-
-    private static String orEmpty(@Nullable String part) {
-        return part == null ? "" : part;
+        return new Principal(
+                matcher.group(1), Objects.toString(matcher.group(2), ""), Objects.toString(matcher.group(3), ""));
     }
 
     @Override

@@ -120,9 +120,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
     public String of(String text) throws SaslException {
         Principal principal = Principal.parse(text);
         String name = shortName(principal);
-        return name
-                + (keepsHost && !principal.host().isEmpty() ? "/" + principal.host() : "")
-                + (keepsRealm && !principal.realm().isEmpty() ? "@" + principal.realm() : "");
+        return new Principal(name, keepsHost ? principal.host() : "", keepsRealm ? principal.realm() : "").toString();
     }
 
     private String shortName(Principal principal) throws SaslException {

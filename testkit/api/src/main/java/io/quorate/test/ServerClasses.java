@@ -37,13 +37,10 @@ final class ServerClasses extends ClassLoader {
     private static final @Nullable URL PACKAGED = API_LOADER.getResource(FOLDER + classFileName(COMMANDS));
 
     /// Shared by all ensembles, so that classes are loaded only once.
-    private static final ClassLoader LOADER = PACKAGED == null ? API_LOADER : new ServerClasses(API_LOADER);
+    private static final ClassLoader LOADER = PACKAGED == null ? API_LOADER : new ServerClasses();
 
-    private final ClassLoader resourceLoader;
-
-    private ServerClasses(ClassLoader resourceLoader) {
+    private ServerClasses() {
         super("quorate-test-server", ClassLoader.getPlatformClassLoader());
-        this.resourceLoader = resourceLoader;
     }
 
     /// Starts servers in this process.
@@ -100,7 +97,7 @@ final class ServerClasses extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        try (InputStream stream = resourceLoader.getResourceAsStream(FOLDER + classFileName(name))) {
+        try (InputStream stream = API_LOADER.getResourceAsStream(FOLDER + classFileName(name))) {
             if (stream == null) {
                 throw new ClassNotFoundException(name);
             }
@@ -113,7 +110,7 @@ final class ServerClasses extends ClassLoader {
 
     @Override
     protected @Nullable URL findResource(String name) {
-        return resourceLoader.getResource(FOLDER + name);
+        return API_LOADER.getResource(FOLDER + name);
     }
 
     @Override

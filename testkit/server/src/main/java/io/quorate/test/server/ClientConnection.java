@@ -12,7 +12,6 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.statistics.Connections;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -47,7 +46,6 @@ final class ClientConnection {
     private final ClientSocket socket;
     private final ClientChannel channel;
     private final ClientGate gate;
-    private final InetSocketAddress remote;
     private final long acceptedMillis;
     private final Timeline timeline;
     private final Faults faults;
@@ -81,7 +79,6 @@ final class ClientConnection {
         this.socket = socket;
         timeline = environment.timeline();
         faults = environment.faults();
-        remote = socket.remote();
         acceptedMillis = timeline.wallMillis();
         requests = new DelayLine(timeline);
         replies = new DelayLine(timeline);
@@ -125,7 +122,7 @@ final class ClientConnection {
 
     Connections.Row row() {
         return new Connections.Row(
-                remote,
+                socket.remote(),
                 session,
                 timeoutMillis,
                 channel.acceptsFrames(),

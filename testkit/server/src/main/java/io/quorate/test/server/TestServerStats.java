@@ -19,18 +19,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The statistics behind the four-letter words. A test server records no metrics, so many values are empty.
-final class TestServerStats implements ServerStats {
+record TestServerStats(InProcessServer server, Measurements measurements, AtomicLong traceMask) implements ServerStats {
     private static final String WORD_WITH_ARGUMENT = "stmk";
     private static final Path NO_PATH = Path.of("");
     private static final String VERSION = Version.current().line();
-
-    private final InProcessServer server;
-    private final Measurements measurements = new Measurements();
-    private final AtomicLong traceMask = new AtomicLong();
-
-    private TestServerStats(InProcessServer server) {
-        this.server = server;
-    }
 
     /// Whether the bytes are four lowercase letters. As a frame length, they would exceed any limit.
     static boolean isFourLetterWord(int bytes) {
@@ -49,7 +41,7 @@ final class TestServerStats implements ServerStats {
             // A test server evaluates no conditions, and has no JSON library.
             return null;
         }
-        TestServerStats stats = new TestServerStats(server);
+        TestServerStats stats = new TestServerStats(server, new Measurements(), new AtomicLong());
         Set<String> allowed = new HashSet<>(FourLetterAnswers.KNOWN);
         if (!server.config().fourLetterWords().contains("*")) {
             allowed.retainAll(server.config().fourLetterWords());
@@ -109,11 +101,6 @@ final class TestServerStats implements ServerStats {
     }
 
     @Override
-    public Measurements measurements() {
-        return measurements;
-    }
-
-    @Override
     public long uptimeMillis() {
         return server.uptimeMillis();
     }
@@ -121,10 +108,5 @@ final class TestServerStats implements ServerStats {
     @Override
     public long leaderUptimeMillis() {
         return server.isLeading() ? server.uptimeMillis() : 0;
-    }
-
-    @Override
-    public AtomicLong traceMask() {
-        return traceMask;
     }
 }

@@ -70,7 +70,7 @@ maven() {
   # Compiling inside Maven takes a fifth less CPU time than a process for each module, and needs that process's options.
   options=$(sed -n 's#.*<arg>-J\(.*\)</arg>#\1#p' "$root/pom.xml" | tr '\n' ' ')
   case ${MAVEN_OPTS:-} in *-XX:+Use*GC*) options=${options/-XX:+UseSerialGC/} ;; esac
-  (cd "$root" && MAVEN_OPTS="$options -Xms1g -Xmx2g -XX:ReservedCodeCacheSize=400m ${MAVEN_OPTS:-}" \
+  (cd "$root" && MAVEN_OPTS="$options -Xms1g -Xmx2g -Xmn800m -XX:ReservedCodeCacheSize=400m ${MAVEN_OPTS:-}" \
     "$command" -B -ntp -Dstyle.color=never -Dmaven.compiler.fork=false "$@")
 }
 

@@ -22,8 +22,8 @@ final class IntendedDifferences {
                     "handshakes of clients have 45 bytes; a connection without a session must use little memory"),
             new Difference(
                     "later: operation -10 .*",
-                    // With a timeout below 1, the second session expires at the next tick, before or after the probe.
-                    "xid (7 some zxid error -5 body of 0, open|0 some zxid error .* body of 21, (open|closed))",
+                    // With a timeout below 1, the second session may expire before the reply or before the probe.
+                    "closed|xid (7 some zxid error -5 body of 0, open|0 some zxid error .* body of 21, (open|closed))",
                     UNKNOWN_OPERATION,
                     "no client has it: sessions are made by servers. Apache's makes one more for the connection, and"
                             + " answers with a second handshake"),

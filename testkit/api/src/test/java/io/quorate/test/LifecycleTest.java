@@ -69,6 +69,25 @@ final class LifecycleTest {
         }
     }
 
+    /// A child process holds copies of all sockets of the JVM for the first moments of its life.
+    @Test
+    void serversRestartWhileOtherTestsStartProcesses() throws Exception {
+        try (var other = Executors.newSingleThreadExecutor();
+                Zk zk = Zk.start()) {
+            Future<?> processes = other.submit(() -> {
+                for (int i = 0; i < 100; i++) {
+                    new ProcessBuilder("true").start().waitFor();
+                }
+                return null;
+            });
+            while (!processes.isDone()) {
+                zk.restart();
+            }
+            processes.get();
+            assertThat(StockClient.fourLetterWord(zk.connectString(), "ruok")).isEqualTo("imok");
+        }
+    }
+
     private static long openDescriptors() {
         return ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
                 .getOpenFileDescriptorCount();

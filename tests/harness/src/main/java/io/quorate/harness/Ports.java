@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,8 +100,10 @@ public final class Ports {
         return true;
     }
 
+    /// The probe does not listen: a process that another thread is starting could keep a copy of it for a moment.
     private static boolean canBind(int port) {
-        try (var socket = new ServerSocket()) {
+        try (var socket = new Socket()) {
+            socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
         } catch (IOException _) {

@@ -9,6 +9,8 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class ReservedPort {
     static final String HOST = "127.0.0.1";
     static final int BACKLOG = 1024;
+
+    /// A process that another thread is starting has copies of all sockets until it closes them. For that moment, a
+    /// socket that was closed here still listens.
+    private static final Duration BIND_PATIENCE = Duration.ofSeconds(2);
 
     private final Selector selector;
     private final int number;
@@ -74,12 +80,18 @@ final class ReservedPort {
     private void bind(ServerSocketChannel channel) throws IOException {
         var address = new InetSocketAddress(loopback(), number);
         channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-        try {
-            channel.bind(address, BACKLOG);
-        } catch (BindException e) {
-            // Only Linux allows both sockets to be bound to the port at the same time.
-            release();
-            channel.bind(address, BACKLOG);
+        long deadline = System.nanoTime() + BIND_PATIENCE.toNanos();
+        while (channel.getLocalAddress() == null) {
+            try {
+                channel.bind(address, BACKLOG);
+            } catch (BindException e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                // Only Linux allows both sockets to be bound to the port at the same time.
+                release();
+                LockSupport.parkNanos(1_000_000);
+            }
         }
     }
 

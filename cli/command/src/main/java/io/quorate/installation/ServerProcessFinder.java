@@ -36,8 +36,9 @@ public final class ServerProcessFinder {
     /// The process of the server, if it was found.
     public static Optional<ProcessHandle> process(ConfiguredServer configured) {
         Path data = configured.data();
-        Optional<ProcessHandle> named =
-                data == null ? Optional.empty() : ofPidFile(data.resolve("zookeeper_server.pid"));
+        Optional<ProcessHandle> named = data == null
+                ? Optional.empty()
+                : ofPidFile(data.resolve("zookeeper_server.pid")).filter(ServerProcessFinder::isServer);
         return named.or(() ->
                 byOpenFiles(configured).or(() -> byCommandLine(configured)).filter(ProcessHandle::isAlive));
     }
@@ -55,12 +56,12 @@ public final class ServerProcessFinder {
         }
     }
 
-    /// Another program may have this pid by now: check its command if the system shows it.
-    private static Optional<ProcessHandle> ofPidFile(Path file) {
+    /// The running process that `file` names. Another program may have this pid by now: the caller checks its command.
+    public static Optional<ProcessHandle> ofPidFile(Path file) {
         try {
             long pid = Long.parseLong(
                     Files.readString(file, StandardCharsets.ISO_8859_1).strip());
-            return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(ServerProcessFinder::isServer);
+            return ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
         } catch (IOException | NumberFormatException ignored) {
             return Optional.empty();
         }

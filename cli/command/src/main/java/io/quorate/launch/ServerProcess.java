@@ -1,6 +1,7 @@
 package io.quorate.launch;
 
 import io.quorate.command.CommandException;
+import io.quorate.installation.ServerProcessFinder;
 import io.quorate.launch.ServerStatus.State;
 import java.io.File;
 import java.io.IOException;
@@ -153,17 +154,11 @@ final class ServerProcess {
 
     /// A process of an earlier `up` that was killed before it could stop its servers.
     static Optional<ProcessHandle> findLeftOver(LocalServer server) {
-        try {
-            long pid = Long.parseLong(Files.readString(server.pid()).strip());
-            // Another program may have this pid by now: check its command if the system shows it.
-            return ProcessHandle.of(pid)
-                    .filter(ProcessHandle::isAlive)
-                    .filter(handle -> handle.info()
-                            .commandLine()
-                            .map(line -> line.contains(server.config().toString()))
-                            .orElse(true));
-        } catch (IOException | NumberFormatException e) {
-            return Optional.empty();
-        }
+        String config = server.config().toString();
+        return ServerProcessFinder.ofPidFile(server.pid())
+                .filter(handle -> handle.info()
+                        .commandLine()
+                        .map(line -> line.contains(config))
+                        .orElse(true));
     }
 }

@@ -94,11 +94,7 @@ record Chapter(Path directory) {
 
     /// Returns the log files that may have `zxid` or later txns. Damage in older ones does not matter.
     static List<LogFile> logsFrom(Zxid zxid, List<LogFile> logs) {
-        int first = 0;
-        while (first + 1 < logs.size() && logs.get(first + 1).first().isAtMost(zxid)) {
-            first++;
-        }
-        return logs.subList(first, logs.size());
+        return logs.subList(LogFile.indexFor(logs, zxid), logs.size());
     }
 
     /// Returns the highest epoch in the file names and epoch files of a `version-2` directory, or 0 if there is none.

@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.CreateMode;
 import io.quorate.command.CommandException;
+import io.quorate.protocol.txn.Txn;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ShellSession;
 import java.util.Map;
@@ -10,8 +11,6 @@ import java.util.regex.Pattern;
 
 /// The kind of a new znode, from the flags `-s`, `-e`, `-c` and `-t`.
 final class CreateModes {
-    /// A znode stores its TTL in 40 bits.
-    private static final long MAX_TTL_MILLIS = (1L << 40) - 1;
 
     private static final Pattern TTL = Pattern.compile("(\\d{1,13})(ms|s|m|h|d)?");
     private static final Map<String, Long> UNITS =
@@ -64,8 +63,8 @@ final class CreateModes {
         } catch (NumberFormatException ignored) {
             throw new CommandException("-t argument must be a long value");
         }
-        if (millis < 1 || millis > MAX_TTL_MILLIS) {
-            throw new CommandException("ttl must be positive and cannot be larger than: " + MAX_TTL_MILLIS);
+        if (millis < 1 || millis > Txn.MAX_TTL_MILLIS) {
+            throw new CommandException("ttl must be positive and cannot be larger than: " + Txn.MAX_TTL_MILLIS);
         }
         return millis;
     }
@@ -77,9 +76,9 @@ final class CreateModes {
         if (matcher.matches()) {
             long unit = UNITS.getOrDefault(matcher.group(2) == null ? "ms" : matcher.group(2), 1L);
             long number = Long.parseLong(matcher.group(1));
-            millis = number > MAX_TTL_MILLIS / unit ? 0 : number * unit;
+            millis = number > Txn.MAX_TTL_MILLIS / unit ? 0 : number * unit;
         }
-        if (millis < 1 || millis > MAX_TTL_MILLIS) {
+        if (millis < 1 || millis > Txn.MAX_TTL_MILLIS) {
             throw new CommandException("-t is \"" + text + "\"; expected milliseconds, or a time such as 30s, 5m,"
                     + " 2h or 1d, up to 12725 days");
         }

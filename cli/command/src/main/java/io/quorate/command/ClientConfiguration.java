@@ -95,11 +95,6 @@ public final class ClientConfiguration {
         return file == null ? probe.orPlain() : probe;
     }
 
-    /// Returns a probe that always uses TLS, regardless of `zookeeper.client.secure`.
-    public Probe secureProbe() {
-        return Probe.with(stores());
-    }
-
     /// Adds TLS, SASL and limits to the settings of sessions.
     ///
     /// @throws CommandException naming the store or value that is invalid, or the login that fails

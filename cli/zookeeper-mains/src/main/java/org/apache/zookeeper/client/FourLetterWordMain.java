@@ -30,7 +30,7 @@ public final class FourLetterWordMain {
 
     private static Probe secureProbe() throws IOException {
         try {
-            return ClientConfiguration.read(null, System.getenv()).secureProbe();
+            return Probe.with(ClientConfiguration.read(null, System.getenv()).stores());
         } catch (CommandException e) {
             throw new IOException(e.sentence(), e);
         }

@@ -7,8 +7,8 @@ import io.quorate.command.ConfigOption;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
-import io.quorate.command.ServerList;
 import io.quorate.command.ServerLogging;
+import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
@@ -165,7 +165,7 @@ public final class BackupCommand extends Subcommand {
         if (servers == null) {
             return List.of();
         }
-        List<RunningServer> asked = RunningServer.ask(ServerList.parse(servers), secured.probe());
+        List<RunningServer> asked = RunningServer.ask(ServerOption.parse(servers), secured.probe());
         for (RunningServer server : asked) {
             if (!server.members().isEmpty()) {
                 return server.members();

@@ -15,11 +15,26 @@ public final class ServerOption {
     private String servers = "";
 
     public List<ServerAddress> addresses() {
-        return ServerList.parse(servers);
+        return parse(servers);
     }
 
     /// With the chroot, if there is one.
     public ConnectString connectString() {
-        return ServerList.connectString(servers);
+        return connectString(servers);
+    }
+
+    /// For a command that declares its own `--server`.
+    ///
+    /// @throws CommandException if `text` is no connect string
+    public static List<ServerAddress> parse(String text) {
+        return connectString(text).servers();
+    }
+
+    private static ConnectString connectString(String text) {
+        try {
+            return ConnectString.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("--server: " + e.getMessage() + ".");
+        }
     }
 }

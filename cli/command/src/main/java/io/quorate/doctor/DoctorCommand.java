@@ -4,8 +4,8 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.DirectoryOptions;
-import io.quorate.command.ServerList;
 import io.quorate.command.ServerLogging;
+import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Finding;
 import io.quorate.doctor.findings.FindingsReport;
@@ -77,7 +77,7 @@ public final class DoctorCommand extends Subcommand {
     protected int run() throws InterruptedException {
         blameArguments(true);
         ServerLogging.turnOff();
-        List<ServerAddress> addresses = servers == null ? List.of() : ServerList.parse(servers);
+        List<ServerAddress> addresses = servers == null ? List.of() : ServerOption.parse(servers);
         check();
         Doctor doctor = doctor(addresses);
         doctor.summary().forEach(this::say);

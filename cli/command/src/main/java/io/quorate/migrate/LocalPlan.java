@@ -1,7 +1,7 @@
 package io.quorate.migrate;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.ServerList;
+import io.quorate.command.ServerOption;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.model.ServerId;
@@ -58,7 +58,7 @@ final class LocalPlan {
             ServerId own = MyId.read(data);
             long id = own == null ? 0 : own.value();
             return new Planned(
-                    id, ServerList.parse(address(configured, id, tls)).getFirst(), file);
+                    id, ServerOption.parse(address(configured, id, tls)).getFirst(), file);
         } catch (IOException | InvalidConfigException failure) {
             throw new CommandException("Cannot find out which server " + file + " belongs to: " + failure.getMessage()
                     + ". 'quorate doctor " + file + "' says more.");

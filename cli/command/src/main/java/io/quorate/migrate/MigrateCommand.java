@@ -3,7 +3,7 @@ package io.quorate.migrate;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
-import io.quorate.command.ServerList;
+import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.FindingsReport;
@@ -149,7 +149,7 @@ public final class MigrateCommand extends Subcommand {
             }
         }
         if (servers != null) {
-            return PlanDraft.plan(ServerList.parse(servers), files, commands(), probe);
+            return PlanDraft.plan(ServerOption.parse(servers), files, commands(), probe);
         }
         if (local && !files.isEmpty()) {
             return LocalPlan.of(files, apache, probe.requiresTls());

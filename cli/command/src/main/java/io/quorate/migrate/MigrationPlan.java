@@ -3,7 +3,7 @@ package io.quorate.migrate;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
-import io.quorate.command.ServerList;
+import io.quorate.command.ServerOption;
 import io.quorate.installation.ConfiguredServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +78,7 @@ record MigrationPlan(List<Planned> servers, Map<String, String> commands) {
                         id,
                         new Planned(
                                 id,
-                                ServerList.parse(line.getValue()).getFirst(),
+                                ServerOption.parse(line.getValue()).getFirst(),
                                 config == null ? null : file.toAbsolutePath().resolveSibling(config)));
             } else if (!key.matches("server\\.\\d{1,18}\\.config")) {
                 throw new CommandException("The plan " + file + " has a line '" + key

@@ -5,7 +5,7 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.LocalFiles;
-import io.quorate.command.ServerList;
+import io.quorate.command.ServerOption;
 import io.quorate.command.ThreeServers;
 import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
@@ -127,7 +127,7 @@ final class BackupOfEnsembleTest {
     }
 
     private long serversWithAnAge() throws Exception {
-        return RunningServer.ask(ServerList.parse(servers.connectString()), Probe.PLAIN).stream()
+        return RunningServer.ask(ServerOption.parse(servers.connectString()), Probe.PLAIN).stream()
                 .filter(server -> server.metric("backup_age_seconds").orElse(-1) >= 0)
                 .count();
     }

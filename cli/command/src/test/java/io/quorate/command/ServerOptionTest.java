@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.client.ServerAddress;
 import org.junit.jupiter.api.Test;
 
-final class ServerListTest {
+final class ServerOptionTest {
     @Test
     void readsConnectStrings() {
-        assertThat(ServerList.parse("a:2182, b ,[::1]:2183,[::2],::3/app"))
+        assertThat(ServerOption.parse("a:2182, b ,[::1]:2183,[::2],::3/app"))
                 .containsExactly(
                         new ServerAddress("a", 2182),
                         new ServerAddress("b", 2181),
@@ -20,9 +20,10 @@ final class ServerListTest {
 
     @Test
     void namesWhatItCannotRead() {
-        assertThatThrownBy(() -> ServerList.parse("a:b"))
+        assertThatThrownBy(() -> ServerOption.parse("a:b"))
                 .hasMessageStartingWith("--server: server address 'a:b' has port 'b'");
-        assertThatThrownBy(() -> ServerList.parse("a:70000")).hasMessageContaining("expected a number from 1 to 65535");
-        assertThatThrownBy(() -> ServerList.parse(" , ")).hasMessageContaining("names no server");
+        assertThatThrownBy(() -> ServerOption.parse("a:70000"))
+                .hasMessageContaining("expected a number from 1 to 65535");
+        assertThatThrownBy(() -> ServerOption.parse(" , ")).hasMessageContaining("names no server");
     }
 }

@@ -6,6 +6,7 @@ import org.apache.zookeeper.common.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ZnodePathTest {
@@ -13,33 +14,15 @@ class ZnodePathTest {
     @ValueSource(strings = {"/", "/a", "/a/b", "/a/.b", "/a/b.", "/...", "/a/..b", "/ ", "/\u00A0", "/中文", "/\uFFEF"})
     void acceptsWhatZooKeeperAccepts(String path) {
         PathUtils.validatePath(path);
-        assertThat(ZnodePath.validationError(path)).isNull();
+        assertThat(ZnodePath.isValid(path)).isTrue();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-                    a      | The path "a" must start with a slash.
-                    /a/    | The path "/a/" must not end with a slash.
-                    //     | The path "//" has an empty component at index 1.
-                    /a//b  | The path "/a//b" has an empty component at index 3.
-                    /.     | The path "/." must not be relative: it has the component "." at index 1.
-                    /a/../b| The path "/a/../b" must not be relative: it has the component ".." at index 3.
-                    /a/..  | The path "/a/.." must not be relative: it has the component ".." at index 3.
-                    """)
-    void explainsWhyAPathIsInvalid(String path, String problem) {
-        assertThat(ZnodePath.validationError(path)).isEqualTo(problem);
-    }
-
-    @Test
-    void anEmptyOrMissingPathIsInvalid() {
-        assertThat(ZnodePath.validationError("")).isEqualTo("A path must not be empty.");
-        assertThat(ZnodePath.validationError(null)).isEqualTo("A path must not be empty.");
-    }
-
-    @Test
-    void namesAForbiddenCharacterWithoutShowingIt() {
-        assertThat(ZnodePath.validationError("/a\u0000b"))
-                .isEqualTo("The path \"/a?b\" contains U+0000 at index 2, which is not allowed in a path.");
+    @NullAndEmptySource
+    @ValueSource(strings = {"a", "/a/", "//", "/a//b", "/.", "/a/../b", "/a/..", "/a\u0000b"})
+    void rejectsWhatZooKeeperRejects(String path) {
+        assertThat(isValidForZooKeeper(path)).isFalse();
+        assertThat(ZnodePath.isValid(path)).isFalse();
     }
 
     /// Every UTF-16 code unit, compared with ZooKeeper's own check.

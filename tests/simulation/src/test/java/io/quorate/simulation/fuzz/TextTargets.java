@@ -24,11 +24,11 @@ final class TextTargets {
     /// An input is a path.
     static void path(byte[] input) throws Exception {
         String path = new String(input, StandardCharsets.UTF_8);
-        String problem = GuardedDecoder.decodeOrNull(input, () -> String.valueOf(ZnodePath.validationError(path)));
-        if (problem == null || problem.isBlank()) {
+        Boolean valid = GuardedDecoder.decodeOrNull(input, () -> ZnodePath.isValid(path));
+        if (valid == null) {
             throw new AssertionError("the path check returned no result");
         }
-        if (ZnodePath.isValid(path)) {
+        if (valid) {
             String parent = ZnodePath.parent(path);
             if (!ZnodePath.isValid(parent)) {
                 throw new AssertionError(path + " is valid, but its parent " + parent + " is not");

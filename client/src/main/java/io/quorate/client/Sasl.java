@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Sasl(Login login, @Nullable String principal, String service, boolean canonical) {
     /// Whether the server accepts the client.
     boolean prove(FramedConnection connection, ServerAddress server) throws IOException {
-        try (ClientExchange exchange = ClientExchange.begin(login, Service.CLIENTS, principal(server))) {
+        try (ClientExchange exchange = new ClientExchange(login, Service.CLIENTS, principal(server))) {
             byte[] token = exchange.initialToken();
             for (int xid = 1; token != null; xid++) {
                 JuteWriter out = new JuteWriter();

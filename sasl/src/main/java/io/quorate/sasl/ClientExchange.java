@@ -12,28 +12,21 @@ public final class ClientExchange implements AutoCloseable {
     private final Login login;
     private final SaslClient client;
 
-    private ClientExchange(Login login, SaslClient client) {
-        this.login = login;
-        this.client = client;
-    }
-
     /// @param principal the server's Kerberos principal, `service/host`
     /// @throws SaslException if the login lacks the credentials that the mechanism needs
-    public static ClientExchange begin(Login login, Service service, String principal) throws SaslException {
+    public ClientExchange(Login login, Service service, String principal) throws SaslException {
+        this.login = login;
         var callbacks = new SaslCallbacks(user -> login.option("password"), name -> name);
-        if (login.mechanism() == Mechanism.DIGEST_MD5) {
-            String[] mechanisms = {Mechanism.DIGEST_MD5.saslName()};
-            return new ClientExchange(
-                    login,
-                    Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslClient(
-                            mechanisms, userOf(login), service.protocol(), service.server(), null, callbacks)));
+        Mechanism mechanism = login.mechanism();
+        String[] mechanisms = {mechanism.saslName()};
+        if (mechanism == Mechanism.DIGEST_MD5) {
+            client = mechanism.requireEnabled(Sasl.createSaslClient(
+                    mechanisms, userOf(login), service.protocol(), service.server(), null, callbacks));
+        } else {
+            Principal server = Principal.parse(principal);
+            client = login.runAs(() -> mechanism.requireEnabled(Sasl.createSaslClient(
+                    mechanisms, login.principal(), server.service(), server.host(), null, callbacks)));
         }
-        Principal server = Principal.parse(principal);
-        String[] mechanisms = {Mechanism.GSSAPI.saslName()};
-        return new ClientExchange(
-                login,
-                login.runAs(() -> Mechanism.GSSAPI.requireEnabled(Sasl.createSaslClient(
-                        mechanisms, login.principal(), server.service(), server.host(), null, callbacks))));
     }
 
     private static String userOf(Login login) throws SaslException {

@@ -11,29 +11,22 @@ public final class ServerExchange implements AutoCloseable {
     private final Login login;
     private final SaslServer server;
 
-    private ServerExchange(Login login, SaslServer server) {
-        this.login = login;
-        this.server = server;
-    }
-
     /// @param extraPasswords the passwords of additional users; they take precedence over the login's
     /// @param naming maps the authenticated principal to a user name
     /// @throws SaslException if the mechanism is unavailable, or the Kerberos key is missing
-    public static ServerExchange begin(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
+    public ServerExchange(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
             throws SaslException {
+        this.login = login;
         var callbacks = new SaslCallbacks(user -> extraPasswords.getOrDefault(user, login.passwordOf(user)), naming);
         String principal = login.principal();
         if (principal == null) {
-            return new ServerExchange(
-                    login,
-                    Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslServer(
-                            Mechanism.DIGEST_MD5.saslName(), service.protocol(), service.server(), null, callbacks)));
+            server = Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslServer(
+                    Mechanism.DIGEST_MD5.saslName(), service.protocol(), service.server(), null, callbacks));
+        } else {
+            Principal own = Principal.parse(principal);
+            server = login.runAs(() -> Mechanism.GSSAPI.requireEnabled(
+                    Sasl.createSaslServer(Mechanism.GSSAPI.saslName(), own.service(), own.host(), null, callbacks)));
         }
-        Principal own = Principal.parse(principal);
-        return new ServerExchange(
-                login,
-                login.runAs(() -> Mechanism.GSSAPI.requireEnabled(Sasl.createSaslServer(
-                        Mechanism.GSSAPI.saslName(), own.service(), own.host(), null, callbacks))));
     }
 
     /// Evaluates a token from the client, like {@link ClientExchange#evaluate}.

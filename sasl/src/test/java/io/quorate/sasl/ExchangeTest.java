@@ -67,8 +67,8 @@ final class ExchangeTest {
 
     private static String authenticate(Login serverLogin, Login clientLogin, Map<String, String> extraPasswords)
             throws Exception {
-        try (ServerExchange server = ServerExchange.begin(serverLogin, Service.CLIENTS, extraPasswords, NAMES);
-                ClientExchange client = ClientExchange.begin(clientLogin, Service.CLIENTS, "")) {
+        try (ServerExchange server = new ServerExchange(serverLogin, Service.CLIENTS, extraPasswords, NAMES);
+                ClientExchange client = new ClientExchange(clientLogin, Service.CLIENTS, "")) {
             byte[] token = client.initialToken();
             while (token != null) {
                 byte[] answer = server.evaluate(token);
@@ -154,7 +154,7 @@ final class ExchangeTest {
                 Service.CLIENTS.server(),
                 null,
                 callbacks);
-        try (ServerExchange server = ServerExchange.begin(login("Server"), Service.CLIENTS, users, NAMES)) {
+        try (ServerExchange server = new ServerExchange(login("Server"), Service.CLIENTS, users, NAMES)) {
             String proof = new String(client.evaluateChallenge(server.evaluate(new byte[0])), UTF_8);
             byte[] _ = server.evaluate(change.apply(proof).getBytes(UTF_8));
             assertThat(server.isComplete()).isTrue();

@@ -85,7 +85,7 @@ public final class SaslExchanges {
             if (login == null || settings == null) {
                 throw new SaslException("there is no section for clients in the JAAS configuration of this server");
             }
-            return ServerExchange.begin(login, Service.CLIENTS, settings.passwords(), settings.names());
+            return new ServerExchange(login, Service.CLIENTS, settings.passwords(), settings.names());
         }
 
         private void end() {

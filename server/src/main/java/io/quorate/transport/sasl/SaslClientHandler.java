@@ -36,7 +36,7 @@ final class SaslClientHandler extends ByteToMessageDecoder {
     }
 
     private byte[] begin() throws SaslException {
-        exchange = ClientExchange.begin(login, Service.PEERS, principal);
+        exchange = new ClientExchange(login, Service.PEERS, principal);
         return exchange.initialToken();
     }
 

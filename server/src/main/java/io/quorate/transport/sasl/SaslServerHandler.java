@@ -87,7 +87,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
                 context.channel(),
                 () -> {
                     if (exchange == null) {
-                        exchange = ServerExchange.begin(login, Service.PEERS, Map.of(), naming);
+                        exchange = new ServerExchange(login, Service.PEERS, Map.of(), naming);
                     }
                     return exchange.evaluate(token);
                 },

@@ -4,17 +4,13 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /// The last component of a znode's path, as a range of UTF-8 bytes that must not be modified. Ordered by bytes.
 record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName> {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     static ZnodeName of(String text) {
-        return of(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static ZnodeName of(byte[] bytes) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return new ZnodeName(bytes, 0, bytes.length);
     }
 
@@ -67,16 +63,6 @@ record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName
             }
         }
         return aLength - bLength;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ZnodeName name && compareTo(name) == 0;
-    }
-
-    @Override
-    public int hashCode() {
-        return toString().hashCode();
     }
 
     @Override

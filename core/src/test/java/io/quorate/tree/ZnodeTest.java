@@ -179,7 +179,7 @@ class ZnodeTest {
                 .withChildren(Children.EMPTY.with(packed("/p/a", new byte[0], StoredStat.ZERO)));
         assertThat(parent.child("a")).isNotNull();
         assertThat(parent.child("b")).isNull();
-        assertThat(Objects.requireNonNull(parent.child("a")).name()).isEqualTo(ZnodeName.of("a"));
+        assertThat(Objects.requireNonNull(parent.child("a")).name()).isEqualByComparingTo(ZnodeName.of("a"));
         assertThat(parent.childNameList()).containsExactly("a");
         assertThat(parent.childCount()).isEqualTo(1);
     }

@@ -10,7 +10,6 @@ import io.quorate.tree.Znode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -104,14 +103,8 @@ record FastForward(List<InProcessServer> servers, Timeline timeline) {
     }
 
     private static boolean losesGlobalSession(InProcessServer server, Set<SessionId> alive) {
-        if (server.isLeading()) {
-            for (Map.Entry<SessionId, Integer> session : server.replica().tree().sessions()) {
-                if (!alive.contains(session.getKey())) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return server.isLeading()
+                && !alive.containsAll(server.replica().tree().sessions().keyList());
     }
 
     /// Returns the time until the leader may delete a container or a TTL znode; 0 if it may now.
@@ -119,8 +112,8 @@ record FastForward(List<InProcessServer> servers, Timeline timeline) {
         Tree tree = leader.replica().tree();
         long millis = Long.MAX_VALUE;
         for (var paths : List.of(tree.containers(), tree.ttls())) {
-            for (Map.Entry<String, Boolean> path : paths) {
-                Znode znode = Objects.requireNonNull(tree.find(path.getKey()));
+            for (String path : paths.keys()) {
+                Znode znode = Objects.requireNonNull(tree.find(path));
                 millis = Math.min(
                         millis, millisUntilDeletion(znode, leader.settings().cleaner()));
             }

@@ -89,10 +89,6 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         return new Entries<>(cursor);
     }
 
-    public Iterable<Map.Entry<K, V>> entries() {
-        return this;
-    }
-
     /// The keys in ascending order.
     @SuppressWarnings("unchecked")
     public Iterable<K> keys() {

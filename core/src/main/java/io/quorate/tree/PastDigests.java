@@ -43,7 +43,7 @@ public final class PastDigests {
     /// Returns up to 1024 digests, oldest first.
     public List<DigestAt> list() {
         List<DigestAt> list = new ArrayList<>(digests.size());
-        digests.entries().forEach(entry -> list.add(new DigestAt(entry.getKey(), entry.getValue())));
+        digests.forEach(entry -> list.add(new DigestAt(entry.getKey(), entry.getValue())));
         return list;
     }
 }

@@ -45,18 +45,18 @@ final class InMemoryServer {
     ReadSettings reads = ReadSettings.DEFAULT;
     int maxTxnBytes = WriteContext.DEFAULT_MAX_TXN_BYTES;
     final List<String> warnings = new ArrayList<>();
-    private Caller caller = new Caller(SESSION, 7, "127.0.0.1", List.of(LOCALHOST));
+    private Caller caller = new Caller(SESSION, 7, List.of(LOCALHOST));
 
     // ---- the caller
 
     InMemoryServer as(Identity... identities) {
-        caller = new Caller(caller.session(), caller.watcher(), caller.address(), List.of(identities));
+        caller = new Caller(caller.session(), caller.watcher(), List.of(identities));
         return this;
     }
 
     /// Acts as a client that has read the feature znodes.
     InMemoryServer asKeeperClient() {
-        caller = new Caller(caller.session(), caller.watcher(), caller.address(), caller.identities(), true);
+        caller = new Caller(caller.session(), caller.watcher(), caller.identities(), true);
         return this;
     }
 
@@ -68,7 +68,7 @@ final class InMemoryServer {
 
     /// Switches to a local session.
     InMemoryServer inLocalSession(SessionId session) {
-        caller = new Caller(session, session.value(), caller.address(), caller.identities());
+        caller = new Caller(session, session.value(), caller.identities());
         return this;
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// operations. Both trees must stay equal.
 class ExtensionTxnsTest {
     private static final SessionId SESSION = new SessionId(0x1000);
-    private static final Caller CALLER = new Caller(SESSION, 1, "", List.of(Identity.ANYONE));
+    private static final Caller CALLER = new Caller(SESSION, 1, List.of(Identity.ANYONE));
     private static final Stat ANY = new Stat(-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1);
 
     @ParameterizedTest

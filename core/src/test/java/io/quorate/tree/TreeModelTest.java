@@ -133,7 +133,7 @@ class TreeModelTest {
                 assertThat(tree.ephemeralsOf(session).keyList()).isEqualTo(paths));
         assertThat(tree.ephemeralCount())
                 .isEqualTo(owned.values().stream().mapToInt(List::size).sum());
-        assertThat(tree.sessions().entries()).containsExactlyElementsOf(plain.sessions.entrySet());
+        assertThat(tree.sessions()).containsExactlyElementsOf(plain.sessions.entrySet());
         assertThat(tree.digest().treeDigest()).isEqualTo(plain.digest());
         assertThat(tree.znodeCount()).isEqualTo(plain.nodes.size() + 1);
         assertThat(tree.approximateDataSize()).isEqualTo(plain.size());

@@ -318,7 +318,7 @@ final class Client {
     Caller caller() {
         Caller cached = caller;
         if (cached == null) {
-            cached = new Caller(session, connection.value(), address, identities, knowsFeatures);
+            cached = new Caller(session, connection.value(), identities, knowsFeatures);
             caller = cached;
         }
         return cached;

@@ -211,7 +211,7 @@ public final class Broadcast implements Upstream {
                 settings.writes(),
                 warnings);
         Request request = write.request();
-        Caller caller = new Caller(write.session(), 0, "", write.identities());
+        Caller caller = new Caller(write.session(), 0, write.identities());
         if (request instanceof Request.Reconfig reconfig) {
             return new Reconfiguration(settings, membership, peerTxnLimits, outbox, nextZxid, responsiveFollowers())
                     .prepare(reconfig, caller, writeContext);

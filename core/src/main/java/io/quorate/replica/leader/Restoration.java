@@ -35,7 +35,7 @@ public final class Restoration {
         Zxid last = history.lastLogged();
         boolean standalone = settings.standalone();
         Tree tree = standalone && snapshot.zxid().isAfter(last) ? snapshot : snapshot.withZxid(last.next());
-        for (Map.Entry<SessionId, Integer> liveSession : current.sessions().entries()) {
+        for (Map.Entry<SessionId, Integer> liveSession : current.sessions()) {
             SessionId session = liveSession.getKey();
             // In an ensemble no session survives: the other servers would not fire watches for reverted znodes.
             boolean survives = standalone && ephemerals(current, session).equals(ephemerals(snapshot, session));

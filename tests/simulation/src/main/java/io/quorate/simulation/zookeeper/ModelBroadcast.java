@@ -161,7 +161,7 @@ final class ModelBroadcast {
                 true,
                 writes,
                 _ -> {});
-        return Operations.prepare(request, new Caller(session, 0, "", identities), preparation);
+        return Operations.prepare(request, new Caller(session, 0, identities), preparation);
     }
 
     /// @param repeated whether this zxid was already used

@@ -91,7 +91,7 @@ final class Comparison {
     }
 
     private void write(Request request, Requester requester) {
-        Caller caller = new Caller(requester.session(), 1, "", requester.identities());
+        Caller caller = new Caller(requester.session(), 1, requester.identities());
         Txn txn = Operations.prepare(
                 request,
                 caller,
@@ -162,7 +162,7 @@ final class Comparison {
         Requester requester = randomRequests.requester(tree.sessionCount() == 0 ? new SessionId(5) : someSession());
         boolean now = past.isEmpty() || random.nextBoolean();
         Tree at = now ? tree : past.get(random.nextInt(past.size()));
-        Caller caller = new Caller(requester.session(), 1, "", requester.identities());
+        Caller caller = new Caller(requester.session(), 1, requester.identities());
         Watches watches = new Watches(1);
         OperationResult answer = Operations.read(
                 request,
@@ -218,7 +218,7 @@ final class Comparison {
 
     private static void compareSessions(State state, Tree tree) {
         Map<SessionId, Integer> sessions = new TreeMap<>();
-        tree.sessions().entries().forEach(session -> sessions.put(session.getKey(), session.getValue()));
+        tree.sessions().forEach(session -> sessions.put(session.getKey(), session.getValue()));
         assertThat(state.sessions()).isEqualTo(sessions);
         for (SessionId session : sessions.keySet()) {
             assertThat(state.ephemeralsOf(session))

@@ -100,7 +100,7 @@ final class WatchComparison {
         Request.SetWatches request =
                 new Request.SetWatches(OpCode.SET_WATCHES2, seen, paths(), paths(), paths(), paths(), paths());
         Watches fresh = new Watches(1);
-        Caller caller = new Caller(requester.session(), 1, "", requester.identities());
+        Caller caller = new Caller(requester.session(), 1, requester.identities());
         OperationResult answer = Operations.read(
                 request,
                 caller,

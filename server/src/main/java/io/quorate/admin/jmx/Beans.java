@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -66,8 +67,12 @@ public final class Beans implements AutoCloseable {
         }
         this.server = server;
         Map<String, Supplier<Bean>> expectedBeans = expectedBeans();
-        unregisterAllBut(expectedBeans.keySet());
         try {
+            for (String name : List.copyOf(registered)) {
+                if (!expectedBeans.containsKey(name)) {
+                    unregister(name);
+                }
+            }
             for (Map.Entry<String, Supplier<Bean>> bean : expectedBeans.entrySet()) {
                 if (!registered.contains(bean.getKey())) {
                     ObjectName name = new ObjectName(DOMAIN + bean.getKey());
@@ -82,16 +87,14 @@ public final class Beans implements AutoCloseable {
         }
     }
 
-    private void unregisterAllBut(Set<String> kept) {
-        for (String name : List.copyOf(registered)) {
-            try {
-                if (!kept.contains(name) && server != null) {
-                    registered.remove(name);
-                    server.unregisterMBean(new ObjectName(DOMAIN + name));
-                }
-            } catch (JMException ignored) {
-                // Already unregistered by other code.
+    private void unregister(String name) throws JMException {
+        registered.remove(name);
+        try {
+            if (server != null) {
+                server.unregisterMBean(new ObjectName(DOMAIN + name));
             }
+        } catch (InstanceNotFoundException ignored) {
+            // Already unregistered by other code.
         }
     }
 
@@ -234,6 +237,12 @@ public final class Beans implements AutoCloseable {
     public synchronized void close() {
         OnDemandBeanServer.removeListener(onFirstUse);
         scheduler.shutdownNow();
-        unregisterAllBut(Set.of());
+        for (String name : List.copyOf(registered)) {
+            try {
+                unregister(name);
+            } catch (JMException e) {
+                LOG.debug("Cannot unregister a JMX bean: {}", e.toString());
+            }
+        }
     }
 }

@@ -2,16 +2,22 @@ package io.quorate.admin.jmx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.CapturedLog;
 import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import org.apache.zookeeper.server.ConnectionMXBean;
 import org.apache.zookeeper.server.DataTreeMXBean;
 import org.apache.zookeeper.server.ZooKeeperServerMXBean;
@@ -83,6 +89,41 @@ final class BeansTest {
             assertAsIn(QuorumMXBean.class, "name0=ReplicatedServer_id" + id);
             assertAsIn(LocalPeerMXBean.class, "name0=ReplicatedServer_id" + id + ",name1=replica." + id);
             assertAsIn(LeaderMXBean.class, "name0=ReplicatedServer_id" + id + ",name1=replica." + id + ",name2=Leader");
+        }
+    }
+
+    @Test
+    void onlyAMissingBeanIsSkippedSilently() throws Exception {
+        var fixed = new AtomicReference<>(new FixedServerStats(FixedServerStats.STANDALONE));
+        InvocationHandler current = (_, method, arguments) -> method.invoke(fixed.get(), arguments);
+        var stats = (ServerStats)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ServerStats.class}, current);
+        try (Beans beans = new Beans(stats, () -> room)) {
+            beans.refresh();
+            room.unregisterMBean(name("name0=StandaloneServer_port2181"));
+            fixed.set(new FixedServerStats(FixedServerStats.LEADER));
+            assertThat(CapturedLog.of(Beans.class, beans::refresh)).isEmpty();
+
+            ObjectName ensemble = name("name0=ReplicatedServer_id3");
+            room.unregisterMBean(ensemble);
+            room.registerMBean(new IrremovableBean(), ensemble);
+            fixed.set(new FixedServerStats(FixedServerStats.STANDALONE));
+            assertThat(CapturedLog.of(Beans.class, beans::refresh))
+                    .singleElement()
+                    .asString()
+                    .startsWith("[WARN]")
+                    .contains("MBeanRegistrationException");
+        }
+    }
+
+    private static final class IrremovableBean extends StandardMBean {
+        IrremovableBean() {
+            super(() -> {}, Runnable.class, false);
+        }
+
+        @Override
+        public void preDeregister() throws IOException {
+            throw new IOException("it is in use");
         }
     }
 }

@@ -30,11 +30,13 @@ public abstract class QuorumPortFixture {
     protected final Mailbox leaders = new Mailbox();
     protected final Mailbox learners = new Mailbox();
     private final SocketLoops loops = opened.add(new SocketLoops(1));
-    protected final QuorumPort leader = port(leaders, listeningOn(Loopback.ANY_PORT));
-    protected final QuorumPort learner = port(learners, listeningOn(Loopback.ANY_PORT));
+    protected final QuorumPort leader = port(leaders, Loopback.ANY_PORT);
+    protected final QuorumPort learner = port(learners, Loopback.ANY_PORT);
 
-    protected static QuorumSettings listeningOn(InetSocketAddress address) {
-        return new QuorumSettings(List.of(address), List.of(), 2 * 0xfffff, 256 << 20, 1000, 100);
+    protected final QuorumPort port(Mailbox mailbox, InetSocketAddress address) {
+        QuorumPort port = port(mailbox, new QuorumSettings(2 * 0xfffff, 256 << 20, 1000, 100));
+        port.listenAt(List.of(address), List.of());
+        return port;
     }
 
     protected final QuorumPort port(Mailbox mailbox, QuorumSettings settings) {

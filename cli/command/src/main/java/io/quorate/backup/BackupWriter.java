@@ -43,8 +43,7 @@ final class BackupWriter implements AutoCloseable {
     private static final int MAX_LOCAL_COPIES = 5;
 
     /// Reads records of any `jute.maxbuffer`, and accepts no connections.
-    private static final QuorumSettings QUORUM = new QuorumSettings(
-            List.of(new InetSocketAddress(0)), List.of(), LogReader.TOOL_MAX_RECORD_BYTES, 1 << 20, 1, 100);
+    private static final QuorumSettings QUORUM = new QuorumSettings(LogReader.TOOL_MAX_RECORD_BYTES, 1 << 20, 1, 100);
 
     private final BackupArchive archive;
     private final Source source;

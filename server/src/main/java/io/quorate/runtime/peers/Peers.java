@@ -107,8 +107,6 @@ public final class Peers {
         quorum = new QuorumPort(
                 loops,
                 new QuorumSettings(
-                        listening(PeerAddress::quorumPort),
-                        listeningForObservers(),
                         config.storage().maxRecordBytes(),
                         Runtime.getRuntime().maxMemory() / OUTBOUND_SHARE,
                         MAX_LEARNERS,

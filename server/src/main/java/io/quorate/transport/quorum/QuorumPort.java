@@ -50,8 +50,8 @@ public final class QuorumPort implements AutoCloseable {
     private final List<Link> pendingLinks = new ArrayList<>();
 
     private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
-    private List<InetSocketAddress> learnerAddresses;
-    private List<InetSocketAddress> observerAddresses;
+    private List<InetSocketAddress> learnerAddresses = List.of();
+    private List<InetSocketAddress> observerAddresses = List.of();
 
     /// Owned by the event loop.
     private @Nullable Future<?> snapshotExpiry;
@@ -79,8 +79,6 @@ public final class QuorumPort implements AutoCloseable {
         this.security = security;
         this.inbox = inbox;
         incomingSnapshots = new IncomingSnapshots(receiverFactory, settings.maxBufferBytes());
-        learnerAddresses = settings.listen();
-        observerAddresses = settings.listenForObservers();
     }
 
     // ---- links
@@ -175,7 +173,7 @@ public final class QuorumPort implements AutoCloseable {
         accept(wanted ? Accepting.OBSERVERS : Accepting.NOTHING);
     }
 
-    /// Moves the ports for learners and observers to these addresses. Existing links stay open.
+    /// Sets the addresses for learners and observers, and moves an open port to them. Existing links stay open.
     public void listenAt(List<InetSocketAddress> learners, List<InetSocketAddress> observers) {
         learnerAddresses = learners;
         observerAddresses = observers;

@@ -189,7 +189,7 @@ final class QuorumPortTest extends QuorumPortFixture {
         QuorumPort patient;
         InetSocketAddress address = Loopback.vacant();
         try (ServerSocket _ = new ServerSocket(address.getPort(), 1, address.getAddress())) {
-            patient = port(leaders, listeningOn(address));
+            patient = port(leaders, address);
             patient.acceptLearners(true);
             assertThat(patient.learnersPort()).isEmpty();
         }
@@ -210,7 +210,7 @@ final class QuorumPortTest extends QuorumPortFixture {
 
     @Test
     void closingThePortReleasesItAtOnce() throws Exception {
-        QuorumPort port = port(leaders, listeningOn(Loopback.vacant()));
+        QuorumPort port = port(leaders, Loopback.vacant());
         port.acceptLearners(true);
         int number = port.learnersPort().orElseThrow();
         port.acceptLearners(false);
@@ -437,8 +437,8 @@ final class QuorumPortTest extends QuorumPortFixture {
 
     private QuorumPort leaderWith(
             List<InetSocketAddress> listen, List<InetSocketAddress> forObservers, long maxOutboundBytes) {
-        return port(
-                leaders,
-                new QuorumSettings(listen, forObservers, JuteReader.MAX_BUFFER_BYTES, maxOutboundBytes, 10, 100));
+        QuorumPort port = port(leaders, new QuorumSettings(JuteReader.MAX_BUFFER_BYTES, maxOutboundBytes, 10, 100));
+        port.listenAt(listen, forObservers);
+        return port;
     }
 }

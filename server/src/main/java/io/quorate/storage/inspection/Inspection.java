@@ -192,7 +192,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
         return isLog(name)
                 || isSnapshot(name)
                 || name.startsWith(DataDirectory.UNFINISHED_PREFIX)
-                || isInstallation(name)
+                || SnapshotInstallation.isInProgress(name)
                 || SnapshotInstallation.isReplaced(name)
                 || SetAside.isSetAside(name)
                 || List.of(
@@ -210,27 +210,12 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }
 
-    /// Whether `name` is a snapshot whose installation is not complete.
-    public static boolean isInstallation(String name) {
-        return SnapshotInstallation.isInProgress(name);
-    }
-
     public static boolean isLog(String name) {
         return name.startsWith(LogFile.PREFIX);
     }
 
     public static boolean isSnapshot(String name) {
         return name.startsWith(SnapshotFile.PREFIX);
-    }
-
-    /// Writes one of the epochs durably, as a server would.
-    public static void writeEpoch(Disk disk, Path file, long epoch) throws IOException {
-        Path directory = file.getParent();
-        Path name = file.getFileName();
-        if (directory == null || name == null) {
-            throw new IllegalArgumentException(file + " is not in a directory");
-        }
-        new NumberFile(disk, directory, name.toString()).write(epoch);
     }
 
     /// Finds the highest zxid whose changes a snapshot may contain.

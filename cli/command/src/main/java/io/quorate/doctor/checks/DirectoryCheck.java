@@ -7,6 +7,7 @@ import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
 
     private void installation(Path folder) throws IOException {
         LocalFiles.list(folder).stream()
-                .filter(file -> Inspection.isInstallation(String.valueOf(file.getFileName())))
+                .filter(file -> SnapshotInstallation.isInProgress(String.valueOf(file.getFileName())))
                 .findFirst()
                 .ifPresent(file -> findings.note(
                         file,

@@ -1,7 +1,7 @@
 package io.quorate.doctor.findings;
 
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.inspection.Inspection;
+import io.quorate.storage.directory.NumberFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +93,7 @@ public sealed interface Repair {
                 // Copy instead of move: the file must exist at all times.
                 Path unused = Files.copy(file, target.resolve(file.getFileName()));
             }
-            Inspection.writeEpoch(new RealDisk(), file, epoch);
+            new NumberFile(new RealDisk(), file.resolveSibling(""), String.valueOf(file.getFileName())).write(epoch);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.quorate.toolkit;
 
+import io.quorate.admin.Numbers;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.DigestAt;
-import io.quorate.shell.format.TimeText;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.io.PrintWriter;
@@ -46,9 +46,9 @@ record SnapshotText(PrintWriter out, boolean withData) {
         out.println(RULE);
         out.println(path);
         number("cZxid", stat.czxid());
-        out.println("  ctime = " + TimeText.asDate(stat.ctime()));
+        out.println("  ctime = " + Numbers.time(stat.ctime()));
         number("mZxid", stat.mzxid());
-        out.println("  mtime = " + TimeText.asDate(stat.mtime()));
+        out.println("  mtime = " + Numbers.time(stat.mtime()));
         number("pZxid", stat.pzxid());
         out.println("  cversion = " + stat.cversion());
         out.println("  dataVersion = " + stat.version());

@@ -12,9 +12,9 @@ public final class StatText {
         return String.join(
                 System.lineSeparator(),
                 "cZxid = " + Numbers.hex(stat.czxid()),
-                "ctime = " + TimeText.asDate(stat.ctime()),
+                "ctime = " + Numbers.time(stat.ctime()),
                 "mZxid = " + Numbers.hex(stat.mzxid()),
-                "mtime = " + TimeText.asDate(stat.mtime()),
+                "mtime = " + Numbers.time(stat.mtime()),
                 "pZxid = " + Numbers.hex(stat.pzxid()),
                 "cversion = " + stat.cversion(),
                 "dataVersion = " + stat.version(),

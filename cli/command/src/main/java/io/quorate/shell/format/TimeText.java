@@ -11,8 +11,6 @@ import java.util.Locale;
 /// Formats times and ages.
 public final class TimeText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);
 
     private TimeText() {}
 
@@ -36,11 +34,6 @@ public final class TimeText {
             return time.toHours() + "h " + time.toMinutesPart() + "m";
         }
         return time.toMinutes() > 0 ? time.toMinutes() + "m " + time.toSecondsPart() + "s" : millis / 1000 + "s";
-    }
-
-    /// The form of `Date.toString`, which ZooKeeper's tools print.
-    public static String asDate(long millis) {
-        return DATE.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
     }
 
     /// The largest unit only: `5 minutes ago`.

@@ -86,11 +86,7 @@ public final class LogCommand extends Subcommand {
             return dump || !(chop || recover) ? dump(records) : chop ? chop(records) : recover(records);
         } catch (MalformedException ignored) {
             OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, LogReader.TOOL_MAX_RECORD_BYTES);
-            return fail(
-                    1,
-                    oversize == null
-                            ? "Last transaction was partial."
-                            : oversize.description() + ": " + oversize.remedy() + ".");
+            return fail(1, oversize == null ? "Last transaction was partial." : oversize.description() + ".");
         } catch (IllegalArgumentException e) {
             return fail(INVALID, String.valueOf(e.getMessage()));
         }

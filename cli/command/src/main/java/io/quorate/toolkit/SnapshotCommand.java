@@ -64,11 +64,7 @@ public final class SnapshotCommand extends Subcommand {
         } catch (MalformedException e) {
             OversizedRecord oversize =
                     OversizedRecord.inSnapshot(new RealDisk(), file, LogReader.TOOL_MAX_RECORD_BYTES);
-            return fail(
-                    1,
-                    oversize == null
-                            ? file + " is damaged: " + e.getMessage()
-                            : oversize.description() + ": " + oversize.remedy() + ".");
+            return fail(1, oversize == null ? file + " is damaged: " + e.getMessage() : oversize.description() + ".");
         }
         Tree tree = builder.build(named);
         DigestAt digest = builder.recordedDigest();

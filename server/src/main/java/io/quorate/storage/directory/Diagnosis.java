@@ -48,9 +48,7 @@ final class Diagnosis {
                             data.logDirectory(),
                             data.settings().maxRecordBytes())
                     : null;
-            return oversized == null
-                    ? failure
-                    : new StorageFailure(Kind.OVERSIZED_RECORD, oversized.description() + ": " + oversized.remedy());
+            return oversized == null ? failure : new StorageFailure(Kind.OVERSIZED_RECORD, oversized.description());
         } catch (IOException other) {
             return isReadError(other) ? failure : ofLoad(data, other);
         }

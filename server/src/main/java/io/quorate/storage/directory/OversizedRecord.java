@@ -87,15 +87,12 @@ public record OversizedRecord(Path file, long bytes, int limitBytes) {
         return Math.min(MAX_BYTES, Long.highestOneBit(bytes - 1) << 1);
     }
 
-    /// Describes the problem for the operator.
+    /// Describes the problem and its solution for the operator. The scripts pass `JVMFLAGS` to both servers and
+    /// commands.
     public String description() {
         return file + " is not damaged, but holds a record of " + bytes + " bytes, and jute.maxbuffer allows only "
-                + limitBytes + " here";
-    }
-
-    /// Describes the solution. The scripts pass `JVMFLAGS` to both servers and commands.
-    public String remedy() {
-        return "set JVMFLAGS=-Djute.maxbuffer=" + suggestedMaxBuffer() + ", or the value that it was written with";
+                + limitBytes + " here: set JVMFLAGS=-Djute.maxbuffer=" + suggestedMaxBuffer()
+                + ", or the value that it was written with";
     }
 
     private static final class LongestZnodeSink implements SnapshotSink {

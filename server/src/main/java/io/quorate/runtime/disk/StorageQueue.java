@@ -14,10 +14,6 @@ final class StorageQueue<T> {
         this.mailbox = mailbox;
     }
 
-    void add(List<T> commands) {
-        mailbox.add(commands);
-    }
-
     void addTask(Runnable task) {
         tasks.add(task);
         mailbox.wake();

@@ -94,7 +94,7 @@ public final class StorageThread {
         if (oldestNanos == 0) {
             oldestNanos = System.nanoTime();
         }
-        queue.add(commands);
+        mailbox.add(commands);
     }
 
     /// Runs `task` on this thread, between two batches. The caller must be the thread that calls {@link #add}.

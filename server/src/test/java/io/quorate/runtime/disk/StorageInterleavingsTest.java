@@ -30,7 +30,7 @@ final class StorageInterleavingsTest {
 
             concurrently(() -> queue.serve(1, txns -> txns.forEach(log)), () -> {
                 queue.addTask(tasks::incrementAndGet);
-                queue.add(List.of(1, 2));
+                mailbox.add(List.of(1, 2));
                 mailbox.close();
             });
 

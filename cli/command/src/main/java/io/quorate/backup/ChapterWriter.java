@@ -10,6 +10,7 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.directory.TreeLoader;
 import io.quorate.storage.log.LogReader;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// leader has confirmed them.
 final class ChapterWriter implements AutoCloseable {
     private static final long PREALLOCATED_BYTES = 1 << 20;
-    private static final StorageSettings SETTINGS =
-            new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, LogReader.TOOL_MAX_RECORD_BYTES, true, true, false);
+    private static final StorageSettings SETTINGS = new StorageSettings(
+            PREALLOCATED_BYTES, 0, true, 1, LogReader.TOOL_MAX_RECORD_BYTES, true, true, false, SnapshotForm.PLAIN);
 
     private final Chapter chapter;
     private final DataDirectory files;

@@ -16,6 +16,7 @@ import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.log.LogFile;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -63,7 +64,7 @@ final class RestoreCommandTest {
 
     private Chapter chapter(int number, Tree snapshot, int takenAtSeconds, List<LoggedTxn> txns) throws IOException {
         Path path = archive().resolve("chapter-" + number);
-        var settings = new StorageSettings(0, 0, false, 1, 1 << 20, true, true, false);
+        var settings = new StorageSettings(0, 0, false, 1, 1 << 20, true, true, false, SnapshotForm.PLAIN);
         try (DataDirectory files = DataDirectory.open(new RealDisk(), path, path, settings)) {
             var _ = files.load(new TreeRecovery(TtlForms.MARKED));
             if (!snapshot.zxid().equals(Zxid.ZERO)) {

@@ -19,6 +19,7 @@ import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -34,7 +35,8 @@ import java.util.regex.Pattern;
 
 /// The directories of one server, written by our storage on a real disk, for a test to damage.
 final class ServerFiles {
-    private static final StorageSettings SETTINGS = new StorageSettings(0, 0, false, 500, 4 << 20, true, true, false);
+    private static final StorageSettings SETTINGS =
+            new StorageSettings(0, 0, false, 500, 4 << 20, true, true, false, SnapshotForm.PLAIN);
 
     final Path data;
     final Path files;

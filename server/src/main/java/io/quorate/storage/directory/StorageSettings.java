@@ -29,30 +29,16 @@ public record StorageSettings(
     private static final long DEFAULT_PREALLOC_BYTES = 64L << 20;
     private static final int DEFAULT_RECENT_TXNS = 500;
 
-    /// With ZooKeeper's default snapshot format.
-    public StorageSettings(
-            long preallocBytes,
-            long logSizeLimitBytes,
-            boolean forceSync,
-            int recentTxns,
-            int maxRecordBytes,
-            boolean autocreateDirectories,
-            boolean autocreateDatabase,
-            boolean trustEmptySnapshot) {
-        this(
-                preallocBytes,
-                logSizeLimitBytes,
-                forceSync,
-                recentTxns,
-                maxRecordBytes,
-                autocreateDirectories,
-                autocreateDatabase,
-                trustEmptySnapshot,
-                SnapshotForm.PLAIN);
-    }
-
     public static StorageSettings defaults() {
         return new StorageSettings(
-                DEFAULT_PREALLOC_BYTES, 0, true, DEFAULT_RECENT_TXNS, JuteReader.MAX_BUFFER_BYTES, true, true, false);
+                DEFAULT_PREALLOC_BYTES,
+                0,
+                true,
+                DEFAULT_RECENT_TXNS,
+                JuteReader.MAX_BUFFER_BYTES,
+                true,
+                true,
+                false,
+                SnapshotForm.PLAIN);
     }
 }

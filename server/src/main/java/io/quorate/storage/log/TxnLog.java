@@ -71,10 +71,6 @@ public final class TxnLog {
         void establish() throws IOException;
     }
 
-    public TxnLog(Disk disk, Path directory, LogSettings settings) {
-        this(disk, directory, settings, () -> {});
-    }
-
     /// @param onNewFile runs when the first txns of a file are durable, before {@link #flush} returns
     public TxnLog(Disk disk, Path directory, LogSettings settings, Runnable onNewFile) {
         this.onNewFile = onNewFile;
@@ -185,11 +181,6 @@ public final class TxnLog {
     /// The part of the open file's size that holds no txns yet. Any thread may ask.
     public long preallocatedBytes() {
         return preallocatedBytes;
-    }
-
-    /// The bytes written to the current file; 0 if the next txn starts a new file.
-    public long fileUsedBytes() {
-        return file == null ? 0 : fileUsedBytes;
     }
 
     /// Flushes, and rejects appends until {@link #continueAfter}.

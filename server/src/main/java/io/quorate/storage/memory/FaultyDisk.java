@@ -131,14 +131,9 @@ public final class FaultyDisk implements Disk {
         capacityBytes = bytes;
     }
 
-    /// Flips a random bit in the durable content of a file.
+    /// Flips a random bit in the durable content of one of the files that `filter` accepts.
     ///
-    /// @return null if no file has durable content
-    public @Nullable BitFlip flip(RandomGenerator random) {
-        return flip(random, unused -> true);
-    }
-
-    /// Flips a random bit in one of the files that `filter` accepts.
+    /// @return null if none of them has durable content
     public @Nullable BitFlip flip(RandomGenerator random, Predicate<Path> filter) {
         return tree.flip(random, filter);
     }

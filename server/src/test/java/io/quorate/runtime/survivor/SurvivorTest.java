@@ -21,6 +21,7 @@ import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -38,7 +39,8 @@ final class SurvivorTest {
     private static final Path LOG = Path.of("/log");
     private static final Path SNAPSHOTS = DATA.resolve("version-2");
     private static final Path LOGS = LOG.resolve("version-2");
-    private static final StorageSettings SETTINGS = new StorageSettings(0, 0, true, 100, 1 << 12, true, true, false);
+    private static final StorageSettings SETTINGS =
+            new StorageSettings(0, 0, true, 100, 1 << 12, true, true, false, SnapshotForm.PLAIN);
     private static final ServerId SELF = new ServerId(2);
     private static final long EPOCH = 100_200;
     private static final Zxid LAST = Zxid.of(1, 30);
@@ -211,7 +213,7 @@ final class SurvivorTest {
 
     @Test
     void aRecordAboveTheSizeLimitIsNotCutOff() {
-        var small = new StorageSettings(0, 0, true, 100, 60, true, true, false);
+        var small = new StorageSettings(0, 0, true, 100, 60, true, true, false, SnapshotForm.PLAIN);
         assertThatThrownBy(() -> Survivor.open(disk, DATA, LOG, small, TtlForms.MARKED))
                 .hasMessageContaining("jute.maxbuffer");
     }

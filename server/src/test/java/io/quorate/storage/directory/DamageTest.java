@@ -9,6 +9,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +41,8 @@ class DamageTest {
     private static final long ACCEPTED = 9;
     private static final long CURRENT = 2;
 
-    private static final StorageSettings SETTINGS = new StorageSettings(0, 0, true, 500, 1 << 20, true, true, false);
+    private static final StorageSettings SETTINGS =
+            new StorageSettings(0, 0, true, 500, 1 << 20, true, true, false, SnapshotForm.PLAIN);
 
     /// The allowed results of recovery.
     private enum Outcome {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.model.Zxid;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ class DirectoriesTest {
 
     @Test
     void missingDirectoriesAreMadeUnlessThatIsForbidden() {
-        StorageSettings strict = new StorageSettings(0, 0, true, 500, 1 << 20, false, true, false);
+        StorageSettings strict = new StorageSettings(0, 0, true, 500, 1 << 20, false, true, false, SnapshotForm.PLAIN);
         assertThatExceptionOfType(StorageFailure.class)
                 .isThrownBy(() -> DataDirectory.open(disk, root.resolve("new"), root.resolve("new"), strict))
                 .withMessage(

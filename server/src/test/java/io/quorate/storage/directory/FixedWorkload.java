@@ -10,6 +10,7 @@ import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.Disk;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class FixedWorkload {
     static final Path DATA = Path.of("/data");
     static final Path LOGS = Path.of("/logs");
-    static final StorageSettings SETTINGS = new StorageSettings(4096, 6000, true, 5, 1 << 16, true, true, false);
+    static final StorageSettings SETTINGS =
+            new StorageSettings(4096, 6000, true, 5, 1 << 16, true, true, false, SnapshotForm.PLAIN);
 
     /// The histories that recovery may find: any prefix of `txns` that reaches `atLeast`.
     private record AllowedHistory(List<LoggedTxn> txns, Zxid atLeast) {

@@ -12,6 +12,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,8 @@ final class MemoryDirectory {
     StorageSettings settings = settings(true, false);
 
     static StorageSettings settings(boolean autocreateDatabase, boolean trustEmptySnapshot) {
-        return new StorageSettings(0, 0, true, 100, 1 << 20, true, autocreateDatabase, trustEmptySnapshot);
+        return new StorageSettings(
+                0, 0, true, 100, 1 << 20, true, autocreateDatabase, trustEmptySnapshot, SnapshotForm.PLAIN);
     }
 
     /// A directory with an empty snapshot and accepted epoch 9.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -380,7 +381,7 @@ class RecoveryTest {
 
     @Test
     void anOversizedRecordIsNotReportedAsDamage() {
-        directory.settings = new StorageSettings(0, 0, true, 100, 8 << 20, true, true, false);
+        directory.settings = new StorageSettings(0, 0, true, 100, 8 << 20, true, true, false, SnapshotForm.PLAIN);
         directory.append(1, 1, 3);
         directory.append(List.of(Txns.create(Zxid.of(1, 4), "/large", "x".repeat(3 << 20))));
         StorageSettings large = directory.settings;

@@ -16,6 +16,7 @@ import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -198,7 +199,7 @@ class SetAsideTest {
     @Test
     void aRecordAboveTheLimitIsNoDamage() {
         run(new Effect.Append(Txns.create(Zxid.of(1, 7), "/large", "x".repeat(5000))));
-        settings = new StorageSettings(0, 0, true, 100, 1000, true, true, false);
+        settings = new StorageSettings(0, 0, true, 100, 1000, true, true, false, SnapshotForm.PLAIN);
 
         assertThatExceptionOfType(StorageFailure.class).isThrownBy(this::start).withMessageContaining("jute.maxbuffer");
     }

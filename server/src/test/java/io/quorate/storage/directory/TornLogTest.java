@@ -180,7 +180,7 @@ class TornLogTest {
         } catch (IOException failure) {
             throw new AssertionError(failure);
         }
-        TxnLog log = new TxnLog(disk, directory, MemoryDirectory.settings(true, false));
+        TxnLog log = new TxnLog(disk, directory, MemoryDirectory.settings(true, false), () -> {});
         Zxid first = txns.getFirst().zxid();
         log.continueAfter(first.counter() == 1 ? Zxid.ZERO : new Zxid(first.value() - 1));
         txns.forEach(log::append);

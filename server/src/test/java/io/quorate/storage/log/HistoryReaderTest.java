@@ -8,6 +8,7 @@ import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.directory.Txns;
 import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -36,7 +37,11 @@ class HistoryReaderTest {
     }
 
     private TxnLog begin(Zxid last) {
-        TxnLog begun = new TxnLog(disk, DIRECTORY, new StorageSettings(4096, 0, true, 500, 1 << 20, true, true, false));
+        TxnLog begun = new TxnLog(
+                disk,
+                DIRECTORY,
+                new StorageSettings(4096, 0, true, 500, 1 << 20, true, true, false, SnapshotForm.PLAIN),
+                () -> {});
         begun.continueAfter(last);
         return begun;
     }

@@ -7,6 +7,7 @@ import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.directory.Txns;
 import io.quorate.storage.log.LogReader.Entry;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +21,8 @@ final class OpenLogTest {
 
     @Test
     void aReaderFindsEveryDurableTxnWhileMoreAreWritten(@TempDir Path directory) throws IOException {
-        var settings = new StorageSettings(1 << 20, 200_000, true, 500, 1 << 20, true, true, false);
-        var log = new TxnLog(new RealDisk(true), directory, settings);
+        var settings = new StorageSettings(1 << 20, 200_000, true, 500, 1 << 20, true, true, false, SnapshotForm.PLAIN);
+        var log = new TxnLog(new RealDisk(true), directory, settings, () -> {});
         log.continueAfter(Zxid.ZERO);
         var flushed = new Semaphore(0);
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {

@@ -9,6 +9,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.directory.Txns;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,9 @@ class TxnLogTest {
         TxnLog log = new TxnLog(
                 disk,
                 DIRECTORY,
-                new StorageSettings(preallocBytes, sizeLimitBytes, true, 500, 1 << 21, true, true, false));
+                new StorageSettings(
+                        preallocBytes, sizeLimitBytes, true, 500, 1 << 21, true, true, false, SnapshotForm.PLAIN),
+                () -> {});
         log.continueAfter(Zxid.ZERO);
         return log;
     }

@@ -295,14 +295,14 @@ class FaultyDiskTest {
 
     @Test
     void aFlippedBitIsSomewhereInADurableFile() throws IOException {
-        assertThat(disk.flip(random)).isNull();
+        assertThat(disk.flip(random, _ -> true)).isNull();
         disk.put(FILE, new byte[100]);
         disk.put(DIRECTORY.resolve("other"), new byte[3]);
         write(DIRECTORY.resolve("unsynced"), "abc");
         TreeSet<Path> files = new TreeSet<>();
         for (int i = 0; i < 50; i++) {
             FaultyDisk copy = disk.copy();
-            BitFlip flip = Objects.requireNonNull(copy.flip(random));
+            BitFlip flip = Objects.requireNonNull(copy.flip(random, _ -> true));
             byte[] expected = disk.contentOf(flip.file());
             expected[flip.offset()] ^= (byte) (1 << flip.bit());
             assertThat(copy.contentOf(flip.file())).isEqualTo(expected);
@@ -392,7 +392,7 @@ class FaultyDiskTest {
                 case 1 -> disk.syncDirectory(DIRECTORY);
                 case 2 -> disk.crash(random, Unsynced.EITHER);
                 case 3 -> disk.rename(path, DIRECTORY.resolve("g" + random.nextInt(3)));
-                case 4 -> trace.append(disk.flip(random));
+                case 4 -> trace.append(disk.flip(random, _ -> true));
                 default -> output.truncateTo(random.nextInt(3000));
             }
             for (String name : disk.list(DIRECTORY)) {

@@ -13,6 +13,7 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.inspection.OverlayDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ public final class StartCheck {
                 longestRecord,
                 true,
                 config == null || config.storage().mayStartEmpty(),
-                config != null && config.storage().trustEmptySnapshot());
+                config != null && config.storage().trustEmptySnapshot(),
+                SnapshotForm.PLAIN);
         TtlForms forms = config == null ? TtlForms.MARKED : config.znodes().ttlForms();
         try (DataDirectory directory = DataDirectory.open(new OverlayDisk(new RealDisk()), data, log, settings)) {
             TreeRecovery loader = new TreeRecovery(forms);

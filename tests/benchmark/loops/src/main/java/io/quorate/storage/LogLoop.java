@@ -9,6 +9,7 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.log.TxnLog;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,18 +22,21 @@ import org.openjdk.jmh.annotations.TearDown;
 public class LogLoop extends Microbenchmark {
     private static final int BATCH = 100;
 
-    /// At this size, the file is deleted and a new one is started.
-    private static final long FILE_BYTES = 256L << 20;
+    /// After this many txns, which take about 256 MiB, the file is deleted and a new one is started.
+    private static final long FILE_TXNS = 14_000 * BATCH;
 
     private Path directory = Path.of("");
-    private TxnLog log = new TxnLog(new RealDisk(), directory, StorageSettings.defaults());
+    private TxnLog log = new TxnLog(new RealDisk(), directory, StorageSettings.defaults(), () -> {});
     private long zxid;
 
     @Setup
     public void open() throws IOException {
         directory = Files.createTempDirectory("log-loop");
         log = new TxnLog(
-                new RealDisk(), directory, new StorageSettings(64L << 20, 0, false, 500, 1 << 20, true, true, false));
+                new RealDisk(),
+                directory,
+                new StorageSettings(64L << 20, 0, false, 500, 1 << 20, true, true, false, SnapshotForm.PLAIN),
+                () -> {});
         log.continueAfter(Zxid.ZERO);
     }
 
@@ -61,7 +65,7 @@ public class LogLoop extends Microbenchmark {
                     new Txn.SetData(OpCode.SET_DATA, "/some/path/of/thirty/characters", new byte[100], 1),
                     null));
         }
-        if (log.fileUsedBytes() > FILE_BYTES) {
+        if (zxid % FILE_TXNS == 0) {
             log.roll();
             removeFiles();
         }

@@ -6,6 +6,7 @@ import io.quorate.replica.GuardSettings;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.snapshot.SnapshotForm;
 
 /// The settings that are constant during a run.
 ///
@@ -123,7 +124,15 @@ public record EnsembleSettings(
                     new ServiceSettings(true, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode),
                     extensions,
                     new StorageSettings(
-                            preallocBytes, logSizeLimitBytes, true, recentTxns, maxRecordBytes, true, true, false),
+                            preallocBytes,
+                            logSizeLimitBytes,
+                            true,
+                            recentTxns,
+                            maxRecordBytes,
+                            true,
+                            true,
+                            false,
+                            SnapshotForm.PLAIN),
                     others,
                     membership,
                     bytesPerSecond,

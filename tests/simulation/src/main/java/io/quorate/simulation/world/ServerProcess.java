@@ -28,6 +28,7 @@ import io.quorate.storage.directory.ProgressFile;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -186,7 +187,8 @@ final class ServerProcess {
                 usual.maxRecordBytes(),
                 true,
                 false,
-                usual.trustEmptySnapshot());
+                usual.trustEmptySnapshot(),
+                SnapshotForm.PLAIN);
     }
 
     Machine machine() {

@@ -14,6 +14,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,8 @@ final class DirectoryTarget {
     }
 
     private static DataDirectory open(FaultyDisk disk, DirectoryInput folder) {
-        StorageSettings settings =
-                new StorageSettings(0, 0, true, 100, MAX_RECORD_BYTES, true, true, folder.trustsLogAlone());
+        StorageSettings settings = new StorageSettings(
+                0, 0, true, 100, MAX_RECORD_BYTES, true, true, folder.trustsLogAlone(), SnapshotForm.PLAIN);
         return DataDirectory.open(disk, ROOT, ROOT, settings);
     }
 

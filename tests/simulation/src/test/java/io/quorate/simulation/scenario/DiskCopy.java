@@ -12,6 +12,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
@@ -69,7 +70,8 @@ final class DiskCopy {
                         settings.maxRecordBytes(),
                         true,
                         true,
-                        true));
+                        true,
+                        SnapshotForm.PLAIN));
     }
 
     DataDirectory open() {

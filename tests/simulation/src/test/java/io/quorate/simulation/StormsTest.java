@@ -53,6 +53,8 @@ class StormsTest {
             "recovery of the durable history",
             "recovery including pending writes",
             "recovery after damage",
+            "flipped copy: rejected",
+            "flipped copy: recovered",
             "rejoin: files set aside",
             "rejoin: recognized as a former member",
             "rejoin: completed",

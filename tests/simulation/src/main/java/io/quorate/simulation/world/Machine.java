@@ -246,6 +246,7 @@ public final class Machine implements ServerView {
         try {
             ServerProcess begun = ServerProcess.boot(world, this, diskState.mayBeNew());
             noteDamage(begun.recovered());
+            FlippedCopy.check(world, this, begun.recovered());
             process = begun;
             begun.start();
         } catch (StorageFailure failure) {

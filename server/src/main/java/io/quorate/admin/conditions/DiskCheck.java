@@ -15,12 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class DiskCheck implements ConditionCheck {
     private static final Duration HEALING_SHOWN = Duration.ofDays(1);
 
-    /// Space that was low must rise this far above the threshold.
-    private static final double RECOVERED = 1.1;
-
     private final DiskCondition disk;
     private final InstantSource clock;
-    private volatile boolean wasLow;
 
     public DiskCheck(DiskCondition disk, InstantSource clock) {
         this.disk = disk;
@@ -44,13 +40,11 @@ public final class DiskCheck implements ConditionCheck {
     }
 
     private @Nullable Condition low() {
-        double factor = wasLow ? RECOVERED : 1;
         DiskSpace space = Stream.of(disk.logSpace(), disk.dataSpace())
                 .filter(Objects::nonNull)
-                .filter(each -> each.freeBytes() < each.lowBelowBytes() * factor)
+                .filter(DiskSpace::isLow)
                 .min(Comparator.comparingLong(DiskSpace::freeBytes))
                 .orElse(null);
-        wasLow = space != null;
         if (space == null) {
             return null;
         }

@@ -58,8 +58,8 @@ public final class DiskCondition {
     }
 
     public void setSpace(DiskSpace data, DiskSpace log) {
-        dataSpace = data;
-        logSpace = log;
+        dataSpace = data.after(dataSpace);
+        logSpace = log.after(logSpace);
     }
 
     /// The space for snapshots; null if it has not been measured.

@@ -138,9 +138,7 @@ public final class DiskCare {
     private long measure(DiskCondition condition) {
         condition.addReclaimedBytes(unpublishedReclaimedBytes.getAndSet(0));
         Reading space = gauge.read(snapshotBytes);
-        condition.setSpace(
-                spaceOf(directories.data(), space.data(), condition.dataSpace()),
-                spaceOf(directories.log(), space.log(), condition.logSpace()));
+        condition.setSpace(spaceOf(directories.data(), space.data()), spaceOf(directories.log(), space.log()));
         if (space.isBelow(Volume::purgeBytes) && shortage.availablePermits() == 0) {
             shortage.release();
         }
@@ -148,12 +146,9 @@ public final class DiskCare {
         return Math.clamp(freeBytes / FASTEST_BYTES_PER_MILLI, MIN_INTERVAL_MILLIS, MAX_INTERVAL_MILLIS);
     }
 
-    /// A low disk needs a tenth more to recover, so that each snapshot does not end and begin the condition.
-    private static DiskSpace spaceOf(Path path, Volume volume, @Nullable DiskSpace before) {
+    private static DiskSpace spaceOf(Path path, Volume volume) {
         long lowBytes = volume.totalBytes() > 0 ? volume.announceBytes() : 0;
-        boolean wasLow = before != null && before.isLow();
-        return new DiskSpace(
-                path, volume.freeBytes(), volume.totalBytes(), wasLow ? lowBytes + lowBytes / 10 : lowBytes);
+        return new DiskSpace(path, volume.freeBytes(), volume.totalBytes(), lowBytes);
     }
 
     private void reclaim(SpaceReclaimer allowed, Checkpoints checkpoints) {

@@ -56,6 +56,18 @@ final class StorageChecksTest {
         assertThat(withFreeLogSpace(221)).isEmpty();
     }
 
+    @Test
+    void lowSpaceEndsAtThePublishedLevelOfATenthMore() {
+        assertThat(withFreeLogSpace(199)).hasSize(1);
+        assertThat(withFreeLogSpace(219)).hasSize(1);
+        assertThat(withFreeLogSpace(219)).hasSize(1);
+        assertThat(disk.logSpace()).extracting("lowBelowBytes").isEqualTo(220 * MIB);
+        assertThat(disk.dataSpace()).extracting("lowBelowBytes").isEqualTo(200 * MIB);
+
+        assertThat(withFreeLogSpace(220)).isEmpty();
+        assertThat(withFreeLogSpace(201)).isEmpty();
+    }
+
     private static Condition heapCondition(long limitBytes, long suspendedBytes, long excessiveBytes) {
         var use = new MemoryUse(
                 100 * MIB,

@@ -37,6 +37,7 @@ final class CommandArchitectureTest {
 
     private static final String[] LIBRARIES = {
         "io.quorate.client..",
+        "io.quorate.conditions..",
         "io.quorate.console..",
         "io.quorate.probe..",
         "io.quorate.recipe..",

@@ -1,8 +1,8 @@
 package io.quorate.doctor;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.command.ConditionQuery;
 import io.quorate.command.Sentences;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.doctor.checks.ByteSize;
 import io.quorate.doctor.checks.ClockCheck;
 import io.quorate.doctor.checks.ConditionFindings;
@@ -66,7 +66,7 @@ record Doctor(Findings findings, List<String> summary) {
         if (!addresses.isEmpty()) {
             List<RunningServer> servers =
                     ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations).stream()
-                            .map(new ConditionQuery(probe)::ask)
+                            .map(server -> new ConditionQuery().ask(server, probe))
                             .toList();
             RunningEnsembleCheck.check(servers, configurations, findings);
             servers.forEach(server -> ConditionFindings.add(server, findings));

@@ -3,7 +3,7 @@ package io.quorate.top;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
-import io.quorate.command.ConditionQuery;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;

@@ -1,7 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.command.ConditionQuery;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
@@ -29,7 +29,7 @@ final class ServerPoll {
 
     private final ServerAddress address;
     private final Probe probe;
-    private final ConditionQuery conditions;
+    private final ConditionQuery conditions = new ConditionQuery();
     private final Listener listener;
     private final Thread thread;
     private final Semaphore changes = new Semaphore(0);
@@ -50,7 +50,6 @@ final class ServerPoll {
         this.probe = probe;
         this.plan = plan;
         this.listener = listener;
-        conditions = new ConditionQuery(probe);
         thread = Thread.ofPlatform().daemon().name("ask " + address).start(this::run);
     }
 
@@ -103,7 +102,7 @@ final class ServerPoll {
             server = server.askAlso("mntr", probe, TIMEOUT_MILLIS);
         }
         long repliedNanos = System.nanoTime();
-        RunningServer replies = conditions.ask(server);
+        RunningServer replies = conditions.ask(server, probe);
         listener.update(ensemble -> ensemble.replied(replies, repliedNanos, LocalTime.now(ZoneId.systemDefault())));
         return server.isServing();
     }

@@ -1,8 +1,8 @@
 package io.quorate.top;
 
 import io.quorate.admin.conditions.Condition;
-import io.quorate.command.ConditionQuery;
 import io.quorate.command.PrintableText;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.probe.RunningServer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
-import io.quorate.command.ConditionQuery;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;
@@ -69,12 +69,13 @@ public final class TopCommand extends Subcommand {
     }
 
     private void printSamples(List<ServerAddress> addresses, Probe probe, int delay) throws InterruptedException {
-        ConditionQuery conditions = new ConditionQuery(probe);
+        ConditionQuery conditions = new ConditionQuery();
         EnsembleSample before = null;
         for (int i = 1; count <= 0 || i <= count; i++) {
             List<RunningServer> replies = RunningServer.ask(addresses, probe);
             EnsembleSample now = new EnsembleSample(
-                    System.nanoTime(), replies.stream().map(conditions::ask).toList());
+                    System.nanoTime(),
+                    replies.stream().map(reply -> conditions.ask(reply, probe)).toList());
             print(now, before);
             before = now;
             if (i != count) {

@@ -1,18 +1,15 @@
 package io.quorate.console;
 
 import io.quorate.admin.conditions.Condition;
-import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.client.ServerAddress;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
-import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +23,6 @@ final class PeerReplies {
     private static final int WAIT_MILLIS = 500;
 
     private static final long DIGESTS_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    /// The pause after a server has not understood `cond`, as it logs a warning each time.
-    private static final long CONDITIONS_RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Port, Peer> peers = new HashMap<>();
     private final PeerProbe secure;
@@ -49,12 +43,12 @@ final class PeerReplies {
             @Nullable List<Condition> conditions) {}
 
     private static final class Peer {
-        /// Only the polling thread uses these three fields, and there is only one such thread at a time.
+        /// Only the polling thread uses these two fields, and there is only one such thread at a time.
         private volatile @Nullable String digests;
 
         private volatile long digestsNanos;
-        private volatile long conditionsDueNanos = System.nanoTime();
         private final Port port;
+        private final ConditionQuery query = new ConditionQuery();
         private @Nullable RunningServer last;
         private @Nullable List<Condition> conditions;
         private long askedNanos;
@@ -82,8 +76,8 @@ final class PeerReplies {
             return true;
         }
 
-        private synchronized void end(RunningServer server, @Nullable List<Condition> reported) {
-            conditions = reported;
+        private synchronized void end(RunningServer server) {
+            conditions = ConditionQuery.wereReported(server) ? ConditionQuery.of(server) : null;
             asking = false;
             silent = !server.isRunning();
             if (!silent) {
@@ -114,7 +108,7 @@ final class PeerReplies {
             Thread.ofVirtual().name("console-peer").start(() -> {
                 Probe probe = peer.port.tls() ? secure.current() : Probe.PLAIN;
                 RunningServer server = RunningServer.askBriefly(peer.port.address(), probe, TIMEOUT_MILLIS);
-                peer.end(withDigests(server, probe, peer), conditionsOf(server, probe, peer));
+                peer.end(peer.query.ask(withDigests(server, probe, peer), probe));
                 replied.countDown();
             });
         }
@@ -122,28 +116,6 @@ final class PeerReplies {
         Map<Port, Reply> replies = new HashMap<>();
         peers.forEach((port, peer) -> replies.put(port, peer.reply()));
         return replies;
-    }
-
-    /// A server that does not serve gives no version, so it is asked in any case.
-    private static @Nullable List<Condition> conditionsOf(RunningServer server, Probe probe, Peer peer) {
-        boolean isApache = server.version().isPresent() && !server.isQuorate();
-        if (!server.answersAtAll() || isApache || System.nanoTime() - peer.conditionsDueNanos < 0) {
-            return null;
-        }
-        try {
-            Optional<List<Condition>> reported =
-                    ConditionJson.parse(probe.ask(server.address(), ConditionJson.WORD, TIMEOUT_MILLIS));
-            if (reported.isPresent()) {
-                return reported.get();
-            }
-        } catch (SocketTimeoutException ignored) {
-            // It is busy, and may well know the word.
-            return null;
-        } catch (IOException ignored) {
-            // A server that does not know the word may reset the connection.
-        }
-        peer.conditionsDueNanos = System.nanoTime() + CONDITIONS_RETRY_NANOS;
-        return null;
     }
 
     /// Apache's servers log a warning when they are asked for `hash`.

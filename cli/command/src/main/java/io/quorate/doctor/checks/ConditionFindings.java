@@ -3,8 +3,8 @@ package io.quorate.doctor.checks;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.admin.conditions.Severity;
-import io.quorate.command.ConditionQuery;
 import io.quorate.command.PrintableText;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.probe.RunningServer;
 

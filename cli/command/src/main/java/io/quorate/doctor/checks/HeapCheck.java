@@ -1,7 +1,7 @@
 package io.quorate.doctor.checks;
 
 import io.quorate.admin.conditions.ConditionKind;
-import io.quorate.command.ConditionQuery;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.operation.MemoryLimit;

@@ -1,10 +1,10 @@
 package io.quorate.doctor.checks;
 
-import static io.quorate.command.ConditionQuery.reports;
+import static io.quorate.conditions.ConditionQuery.reports;
 
 import io.quorate.admin.conditions.ConditionKind;
-import io.quorate.command.ConditionQuery;
 import io.quorate.command.Sentences;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;

@@ -1,6 +1,6 @@
 package io.quorate.doctor.checks;
 
-import io.quorate.command.ConditionQuery;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.probe.RunningServer;
 import java.util.List;

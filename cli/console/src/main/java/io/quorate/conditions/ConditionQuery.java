@@ -1,4 +1,4 @@
-package io.quorate.command;
+package io.quorate.conditions;
 
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
@@ -21,12 +21,7 @@ public final class ConditionQuery {
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Probe probe;
     private final Map<ServerAddress, Long> failedNanos = new ConcurrentHashMap<>();
-
-    public ConditionQuery(Probe probe) {
-        this.probe = probe;
-    }
 
     /// Whether `server` has sent its conditions, even if there are none.
     public static boolean wereReported(RunningServer server) {
@@ -50,7 +45,7 @@ public final class ConditionQuery {
     }
 
     /// Returns `server`, which has been sent `srvr`, with its conditions if it reports any.
-    public RunningServer ask(RunningServer server) {
+    public RunningServer ask(RunningServer server, Probe probe) {
         if (!server.answersAtAll()) {
             // It may come back as another release.
             failedNanos.remove(server.address());

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -39,28 +40,22 @@ public final class Json {
         return text.toString();
     }
 
-    /// Reads a numeric field of a JSON object; the number may be quoted. Returns null if the field is missing,
-    /// and NaN if it has another type.
+    /// Reads the top-level fields of a JSON object as text. A value that is neither a number nor a string is read as
+    /// the empty string. JSON that is not an object has no fields.
     ///
     /// @throws IOException if `text` is not valid JSON
-    public static @Nullable Double number(byte[] text, String field) throws IOException {
+    public static Map<String, String> fields(byte[] text) throws IOException {
+        Map<String, String> fields = new HashMap<>();
         try (JsonParser parser = FACTORY.createParser(text)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                return null;
-            }
-            Double found = null;
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                boolean isWanted = parser.currentName().equals(field);
+            boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+            while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
+                String name = parser.currentName();
                 JsonToken value = parser.nextToken();
-                if (isWanted) {
-                    found = value.isNumeric() || value == JsonToken.VALUE_STRING
-                            ? parser.getValueAsDouble(Double.NaN)
-                            : Double.NaN;
-                }
+                fields.put(name, value.isNumeric() || value == JsonToken.VALUE_STRING ? parser.getText() : "");
                 parser.skipChildren();
             }
-            return found;
         }
+        return fields;
     }
 
     private static void write(JsonGenerator generator, @Nullable Object value) throws IOException {

@@ -1,8 +1,6 @@
 package io.quorate.ensemble;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.admin.Json;
 import io.quorate.client.Tls;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
@@ -18,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +35,7 @@ public record AdminClient(
 
     private static final int MAX_REPLY_BYTES = 1 << 16;
 
-    /// @param fields the numbers and texts at the top of a JSON reply
+    /// @param fields see {@link Json#fields}
     private record Reply(int status, boolean asksForToken, Map<String, String> fields) {
         boolean isForbidden() {
             return !asksForToken && (status == 401 || status == 403);
@@ -80,7 +77,7 @@ public record AdminClient(
                     + " of the super user.");
         }
         if (reply.status() == 200 && server.toString().equals(reply.fields().get("leader_id"))) {
-            return Optional.ofNullable(reply.fields().get("previous_leader_id"));
+            return Optional.ofNullable(reply.fields().get("previous_leader_id")).filter(id -> !id.isEmpty());
         }
         String error = reply.fields().getOrDefault("error", "");
         throw new CommandException(
@@ -181,19 +178,8 @@ public record AdminClient(
 
     /// Empty if the body is no JSON object.
     private static Map<String, String> fields(byte[] body) {
-        Map<String, String> fields = new HashMap<>();
-        try (JsonParser json = new JsonFactory().createParser(body)) {
-            if (json.nextToken() == JsonToken.START_OBJECT) {
-                while (json.nextToken() == JsonToken.FIELD_NAME) {
-                    String name = json.currentName();
-                    JsonToken value = json.nextToken();
-                    if (value.isNumeric() || value == JsonToken.VALUE_STRING) {
-                        fields.put(name, json.getText());
-                    }
-                    json.skipChildren();
-                }
-            }
-            return fields;
+        try {
+            return Json.fields(body);
         } catch (IOException ignored) {
             return Map.of();
         }

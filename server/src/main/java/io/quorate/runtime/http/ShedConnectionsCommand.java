@@ -1,5 +1,6 @@
 package io.quorate.runtime.http;
 
+import com.fasterxml.jackson.core.io.NumberInput;
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.runtime.monitoring.LiveServerStats;
@@ -29,21 +30,22 @@ final class ShedConnectionsCommand {
         return ProtectedCommand.SHED_CONNECTIONS.succeeded(fields, Map.of());
     }
 
-    /// A fraction is ignored, as in ZooKeeper.
+    /// As in ZooKeeper, the number may be quoted, and a fraction is ignored.
     private static int percentage(WebRequest request) throws CommandRejectedException {
-        Double share;
+        String text;
         try {
-            share = Json.number(request.body().readNBytes(MAX_BODY_BYTES), FIELD);
+            text = Json.fields(request.body().readNBytes(MAX_BODY_BYTES)).get(FIELD);
         } catch (IOException e) {
             throw new CommandRejectedException(
                     400, "Invalid JSON or failed to read request body: expected {\"percentage\": 50}");
         }
-        if (share == null) {
+        if (text == null) {
             throw new CommandRejectedException(400, "Missing required field: " + FIELD);
         }
+        double share = NumberInput.parseAsDouble(text, Double.NaN);
         if (!(share > -1 && share < ALL + 1)) {
             throw new CommandRejectedException(400, "Percentage must be between 0 and 100");
         }
-        return share.intValue();
+        return (int) share;
     }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.quorate.Loopback;
 import io.quorate.model.OpCode;
+import io.quorate.protocol.client.FourLetters;
 import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
-import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ final class ClientFramingTest extends ClientPortFixture {
             case "ruok" -> "imok";
             case "stmk 306" -> "306";
             case "srvr" -> "Connections: " + table.rows().size() + "\n";
-            case FourLetterWords.TELNET_CLOSE -> "bye";
+            case FourLetters.TELNET_CLOSE -> "bye";
             default -> null;
         });
     }

@@ -12,6 +12,7 @@ import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.admin.metrics.Monitor;
 import io.quorate.metrics.Sizes;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.client.FourLetters;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
@@ -54,13 +55,13 @@ public final class FourLetterAnswers implements FourLetterWords {
             "srvr",
             "stat",
             SET_TRACE_MASK,
-            TELNET_CLOSE,
+            FourLetters.TELNET_CLOSE,
             "wchc",
             "wchp",
             "wchs");
 
     private static final Set<String> ANSWERED_ALWAYS =
-            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", TELNET_CLOSE);
+            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
 
     private volatile Set<String> allowed;
     private final ServerStats stats;
@@ -107,7 +108,7 @@ public final class FourLetterAnswers implements FourLetterWords {
                 stats.traceMask().set(mask);
                 yield Long.toString(mask);
             }
-            case TELNET_CLOSE -> "";
+            case FourLetters.TELNET_CLOSE -> "";
             case "srvr" -> version() + server(connections);
             case "stat" ->
                 version() + "Clients:\n" + lines(connections.rows(), ConnectionLine::brief) + "\n"

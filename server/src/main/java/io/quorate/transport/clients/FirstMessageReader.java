@@ -4,6 +4,7 @@ import io.quorate.model.OpCode;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
+import io.quorate.protocol.client.FourLetters;
 import io.quorate.protocol.client.Request;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.statistics.CloseReason;

@@ -1,13 +1,11 @@
 package io.quorate.transport.clients;
 
+import io.quorate.protocol.client.FourLetters;
 import io.quorate.transport.clients.statistics.Connections;
 import org.jspecify.annotations.Nullable;
 
 /// Answers four-letter words, which an operator sends at the start of a connection instead of a handshake.
 public interface FourLetterWords {
-    /// The name for the four bytes that telnet sends on Ctrl-C.
-    String TELNET_CLOSE = "telnet close";
-
     /// Whether `word` is enabled. A disabled word is answered at once, without waiting for its argument.
     default boolean allows(String word) {
         return true;
@@ -16,7 +14,8 @@ public interface FourLetterWords {
     /// Returns the reply, or null for an unknown word, which closes the connection. Runs on its own thread, so
     /// it may wait for the replica.
     ///
-    /// @param word four lower-case letters, or {@link #TELNET_CLOSE}; `stmk` is followed by a space and a number
+    /// @param word four lower-case letters, or {@link FourLetters#TELNET_CLOSE}; `stmk` is followed by a space and
+    ///     a number
     /// @param connections a snapshot of this listener's connections
     @Nullable
     String answer(String word, Connections connections);

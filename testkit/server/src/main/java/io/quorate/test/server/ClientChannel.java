@@ -3,11 +3,11 @@ package io.quorate.test.server;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.FourLetters;
 import io.quorate.protocol.client.ServerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /// Reads and writes the frames of a client's socket, with back-pressure.
@@ -125,10 +125,8 @@ final class ClientChannel implements EnsembleThread.SocketHandler {
             return false;
         }
         int length = in.getInt(in.position());
-        if (connection.nextInput() == Input.FRAME_OR_WORD && TestServerStats.isFourLetterWord(length)) {
-            byte[] letters = new byte[Integer.BYTES];
-            in.get(letters);
-            connection.onFourLetterWord(new String(letters, StandardCharsets.US_ASCII));
+        if (connection.nextInput() == Input.FRAME_OR_WORD && FourLetters.isWord(length)) {
+            connection.onFourLetterWord(FourLetters.word(in.getInt()));
             return false;
         }
         if (length < 0 || length > maxFrameBytes) {

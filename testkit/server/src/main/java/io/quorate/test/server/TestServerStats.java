@@ -24,17 +24,6 @@ record TestServerStats(InProcessServer server, Measurements measurements, Atomic
     private static final Path NO_PATH = Path.of("");
     private static final String VERSION = Version.current().line();
 
-    /// Whether the bytes are four lowercase letters. As a frame length, they would exceed any limit.
-    static boolean isFourLetterWord(int bytes) {
-        for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
-            int letter = (bytes >>> shift) & 0xff;
-            if (letter < 'a' || letter > 'z') {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /// Returns the reply to a four-letter word, or null if the word is unknown.
     static @Nullable String answer(InProcessServer server, String word) {
         if (word.equals("cond")) {

@@ -1,6 +1,7 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
+import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
@@ -61,21 +62,17 @@ record ZnodePages(Client client) {
 
     static Fields stat(Stat stat) {
         return new Fields()
-                .with("czxid", hex(stat.czxid()))
-                .with("mzxid", hex(stat.mzxid()))
-                .with("pzxid", hex(stat.pzxid()))
+                .with("czxid", Numbers.hex(stat.czxid()))
+                .with("mzxid", Numbers.hex(stat.mzxid()))
+                .with("pzxid", Numbers.hex(stat.pzxid()))
                 .with("ctime", stat.ctime())
                 .with("mtime", stat.mtime())
                 .with("version", stat.version())
                 .with("cversion", stat.cversion())
                 .with("aversion", stat.aversion())
-                .with("ephemeral_owner", hex(stat.ephemeralOwner()))
+                .with("ephemeral_owner", Numbers.hex(stat.ephemeralOwner()))
                 .with("data_length", stat.dataLength())
                 .with("children", stat.numChildren());
-    }
-
-    private static String hex(long number) {
-        return "0x" + Long.toHexString(number);
     }
 
     /// The sessions connected to this server that have a watch on exactly this path.

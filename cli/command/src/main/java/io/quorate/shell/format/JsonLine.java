@@ -2,6 +2,7 @@ package io.quorate.shell.format;
 
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
+import io.quorate.admin.Numbers;
 import io.quorate.command.PrintableText;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
@@ -36,15 +37,15 @@ public final class JsonLine {
 
     public static Fields stat(Stat stat) {
         return new Fields()
-                .with("czxid", "0x" + Long.toHexString(stat.czxid()))
-                .with("mzxid", "0x" + Long.toHexString(stat.mzxid()))
-                .with("pzxid", "0x" + Long.toHexString(stat.pzxid()))
+                .with("czxid", Numbers.hex(stat.czxid()))
+                .with("mzxid", Numbers.hex(stat.mzxid()))
+                .with("pzxid", Numbers.hex(stat.pzxid()))
                 .with("ctime", stat.ctime())
                 .with("mtime", stat.mtime())
                 .with("version", stat.version())
                 .with("cversion", stat.cversion())
                 .with("aversion", stat.aversion())
-                .with("ephemeralOwner", "0x" + Long.toHexString(stat.ephemeralOwner()))
+                .with("ephemeralOwner", Numbers.hex(stat.ephemeralOwner()))
                 .with("dataLength", stat.dataLength())
                 .with("numChildren", stat.numChildren());
     }

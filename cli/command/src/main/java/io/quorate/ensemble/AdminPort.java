@@ -2,6 +2,7 @@ package io.quorate.ensemble;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.installation.LocalConfigs;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -37,7 +38,7 @@ public record AdminPort(
         ServerConfig.AdminTls tls = admin.tls();
         return new AdminPort(
                 tls != null && !tls.alsoPlain(),
-                LocalServers.address(admin.host(), admin.port()),
+                LocalConfigs.address(admin.host(), admin.port()),
                 admin.commandsPath(),
                 admin.token());
     }

@@ -5,6 +5,7 @@ import io.quorate.command.Sentences;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.probe.Concurrently;
+import io.quorate.probe.Hosts;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
+import io.quorate.probe.Hosts;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ public final class LeaderCommand extends Subcommand {
         ClientConfiguration configuration = client.read();
         ServerConfig config = configFile == null ? null : LocalConfigs.read(configFile, List.of());
         boolean listsServers = commandLine().getParseResult().hasMatchedOption("--server");
-        List<ServerAddress> own = config == null ? List.of() : LocalServers.clientAddresses(config);
+        List<ServerAddress> own = config == null ? List.of() : LocalConfigs.clientAddresses(config);
         ServerSessions sessions = new ServerSessions(configuration, auth);
         return new Request(
                 wanted == null ? null : ServerName.parse(wanted),

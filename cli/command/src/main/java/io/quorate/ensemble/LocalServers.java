@@ -2,8 +2,8 @@ package io.quorate.ensemble;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.installation.LocalConfigs;
+import io.quorate.probe.Hosts;
 import io.quorate.runtime.configuration.ServerConfig;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ public final class LocalServers {
                 .filter(config -> config.membership().configurations().current().members().values().stream()
                         .flatMap(member -> EnsembleSurvey.clientAddresses(member).stream())
                         .anyMatch(own -> addresses.stream().anyMatch(address -> Hosts.areSame(own, address))))
-                .flatMap(config -> clientAddresses(config).stream().limit(1))
+                .flatMap(config -> LocalConfigs.clientAddresses(config).stream().limit(1))
                 .toList();
     }
 
@@ -32,23 +32,5 @@ public final class LocalServers {
         return port == address.port()
                 && Hosts.isThisMachine(address.host())
                 && (host == null || Hosts.isWildcard(host) || Hosts.areSame(host, address.host()));
-    }
-
-    /// Where a server of this machine serves clients: the plain port first.
-    public static List<ServerAddress> clientAddresses(ServerConfig config) {
-        List<ServerAddress> addresses = new ArrayList<>();
-        ServerConfig.ClientTls tls = config.clientTls();
-        if (config.clients().port() > 0) {
-            addresses.add(address(config.clients().host(), config.clients().port()));
-        }
-        if (tls != null && tls.port() > 0) {
-            addresses.add(address(tls.host(), tls.port()));
-        }
-        return addresses;
-    }
-
-    /// @param host on which a server of this machine listens; null for all addresses
-    static ServerAddress address(@Nullable String host, int port) {
-        return new ServerAddress(host == null || Hosts.isWildcard(host) ? "localhost" : host, port);
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.installation;
 
+import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.probe.Hosts;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The configurations of servers on this machine, with their system properties applied.
 public final class LocalConfigs {
@@ -60,5 +63,23 @@ public final class LocalConfigs {
     private static boolean isRoots(Path path) throws IOException {
         return Files.getOwner(path).getName().equals("root")
                 && !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_WRITE);
+    }
+
+    /// Where a server of this machine serves clients: the plain port first.
+    public static List<ServerAddress> clientAddresses(ServerConfig config) {
+        List<ServerAddress> addresses = new ArrayList<>();
+        ServerConfig.ClientTls tls = config.clientTls();
+        if (config.clients().port() > 0) {
+            addresses.add(address(config.clients().host(), config.clients().port()));
+        }
+        if (tls != null && tls.port() > 0) {
+            addresses.add(address(tls.host(), tls.port()));
+        }
+        return addresses;
+    }
+
+    /// @param host on which a server of this machine listens; null for all addresses
+    public static ServerAddress address(@Nullable String host, int port) {
+        return new ServerAddress(host == null || Hosts.isWildcard(host) ? "localhost" : host, port);
     }
 }

@@ -18,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Finds the server that runs on a directory. Quorate's servers hold a lock; Apache's are found by their pid
 /// file, open files, or the configuration on their command line.
@@ -149,24 +148,17 @@ public final class ServerProcessFinder {
         if (config == null || data == null) {
             return Optional.empty();
         }
-        ServerConfig.ClientTls tls = config.clientTls();
-        return config.clients().port() > 0 || tls == null
-                ? byPort(config.clients().host(), config.clients().port(), data)
-                : byPort(tls.host(), tls.port(), data);
+        return LocalConfigs.clientAddresses(config).stream().findFirst().flatMap(address -> byPort(address, data));
     }
 
-    private static Optional<String> byPort(@Nullable String host, int port, Path data) {
-        if (port <= 0) {
-            return Optional.empty();
-        }
-        RunningServer server =
-                RunningServer.ask(new ServerAddress(host == null ? "localhost" : host, port), Probe.PLAIN);
+    private static Optional<String> byPort(ServerAddress address, Path data) {
+        RunningServer server = RunningServer.ask(address, Probe.PLAIN);
         if (!server.isRunning()) {
             return Optional.empty();
         }
         Optional<String> directory = server.setting("dataDir");
         boolean another = directory.isPresent()
                 && !Path.of(directory.get()).startsWith(data.toAbsolutePath().normalize());
-        return another ? Optional.empty() : Optional.of("a server that answers at port " + port);
+        return another ? Optional.empty() : Optional.of("a server that answers at port " + address.port());
     }
 }

@@ -6,8 +6,8 @@ import io.quorate.command.LocalFiles;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
 import io.quorate.command.Subcommand;
-import io.quorate.ensemble.LocalServers;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
@@ -167,7 +167,7 @@ public final class RecoverCommand extends Subcommand {
     /// Finds a server that runs on the files without locking them, as ZooKeeper does.
     private static void checkStopped(ServerConfig config) {
         int timeoutMillis = config.membership().connectTimeoutMillis();
-        for (ServerAddress own : LocalServers.clientAddresses(config)) {
+        for (ServerAddress own : LocalConfigs.clientAddresses(config)) {
             if (Probe.whyClosed(own.host(), own.port(), timeoutMillis).isEmpty()) {
                 throw new CommandException(
                         "A server listens on the client port " + own.port() + ". Stop this server first.");

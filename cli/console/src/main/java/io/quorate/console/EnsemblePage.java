@@ -8,6 +8,7 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.ServerAddress;
 import io.quorate.console.PeerReplies.Port;
 import io.quorate.model.ServerId;
+import io.quorate.probe.Hosts;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.util.List;
@@ -76,7 +77,7 @@ final class EnsemblePage {
                     .servers()
                     .getFirst();
             return new Port(
-                    address.host().equals("0.0.0.0") ? new ServerAddress(peer.host(), address.port()) : address, tls);
+                    Hosts.isWildcard(address.host()) ? new ServerAddress(peer.host(), address.port()) : address, tls);
         } catch (IllegalArgumentException ignored) {
             return null;
         }

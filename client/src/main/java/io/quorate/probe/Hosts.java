@@ -1,4 +1,4 @@
-package io.quorate.ensemble;
+package io.quorate.probe;
 
 import io.quorate.client.ServerAddress;
 import java.net.InetAddress;
@@ -10,25 +10,25 @@ import java.util.List;
 import java.util.Set;
 
 /// Compares hosts by their addresses: people and configurations have several names for one machine. May block on DNS.
-final class Hosts {
+public final class Hosts {
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     private Hosts() {}
 
     /// Whether a server that listens on `host` listens on all addresses.
-    static boolean isWildcard(String host) {
+    public static boolean isWildcard(String host) {
         return WILDCARDS.contains(host.replaceAll("[\\[\\]]", ""));
     }
 
-    static boolean areSame(String one, String other) {
+    public static boolean areSame(String one, String other) {
         return one.equalsIgnoreCase(other) || !Collections.disjoint(resolve(one), resolve(other));
     }
 
-    static boolean areSame(ServerAddress one, ServerAddress other) {
+    public static boolean areSame(ServerAddress one, ServerAddress other) {
         return one.port() == other.port() && areSame(one.host(), other.host());
     }
 
-    static boolean isThisMachine(String host) {
+    public static boolean isThisMachine(String host) {
         return resolve(host).stream().anyMatch(Hosts::isOwn);
     }
 

@@ -12,16 +12,14 @@ import io.quorate.tree.Tree;
 public final class DigestCheck {
     private final History history;
     private final Outbox outbox;
-    private boolean trusted = true;
+    private boolean trusted;
     private boolean warned;
 
-    public DigestCheck(History history, Outbox outbox) {
+    /// @param mayBeFuzzy whether the tree may come from such a snapshot
+    public DigestCheck(History history, Outbox outbox, boolean mayBeFuzzy) {
         this.history = history;
         this.outbox = outbox;
-    }
-
-    public void ignoreUntilFirstMatch() {
-        trusted = false;
+        trusted = !mayBeFuzzy;
     }
 
     /// @param tree the state right after `txn`

@@ -30,25 +30,22 @@ final class CommittedTxns {
     private final AfterTxn revalidations = new AfterTxn();
     private final AfterTxn syncs = new AfterTxn();
 
+    /// @param mayBeFuzzy see {@link DigestCheck}
     /// @param onMismatch called with the reason if the tree differs from the leader's
     CommittedTxns(
             ServerContext context,
             RequestPipeline pipeline,
             RequestForwarding forwarding,
             ObserverMaster observers,
+            boolean mayBeFuzzy,
             Consumer<Sentence> onMismatch) {
         history = context.history();
         expiries = context.expiries();
         this.pipeline = pipeline;
         this.forwarding = forwarding;
         this.observers = observers;
-        digests = new DigestCheck(history, context.outbox());
+        digests = new DigestCheck(history, context.outbox(), mayBeFuzzy);
         this.onMismatch = onMismatch;
-    }
-
-    /// See {@link DigestCheck}.
-    void ignoreDigestsUntilFirstMatch() {
-        digests.ignoreUntilFirstMatch();
     }
 
     /// The txn that logs this move must be applied before the connection opens, or it would look like a later move.

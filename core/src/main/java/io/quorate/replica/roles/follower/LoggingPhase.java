@@ -15,23 +15,28 @@ import io.quorate.replica.learner.RequestForwarding;
 abstract sealed class LoggingPhase extends FollowerPhase permits ReceivingHistory, SavingHistory, Replicating {
     final PeerMessage.LeaderInfo leaderInfo;
     final DeferredSnapshot deferredSnapshot;
+    final SyncMode mode;
     final RequestForwarding forwarding;
     final ObserverMaster observers;
     final ReceivedProposals proposals;
     final CommittedTxns committedTxns;
 
-    LoggingPhase(AcceptingEpoch previous) {
+    LoggingPhase(AcceptingEpoch previous, SyncMode mode) {
         super(previous);
+        this.mode = mode;
         leaderInfo = previous.leaderInfo;
         deferredSnapshot = previous.deferredSnapshot;
         forwarding = new RequestForwarding(link::forward, leaderInfo.capabilities(), !role.knowsLeader());
         observers = new ObserverMaster(context, pipeline, forwarding);
         proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
-        committedTxns = new CommittedTxns(context, pipeline, forwarding, observers, this::failAndRequireSnapshot);
+        boolean mayBeFuzzy = mode == SyncMode.SNAP || deferredSnapshot.isDeferred();
+        committedTxns =
+                new CommittedTxns(context, pipeline, forwarding, observers, mayBeFuzzy, this::failAndRequireSnapshot);
     }
 
     LoggingPhase(LoggingPhase previous) {
         super(previous);
+        mode = previous.mode;
         leaderInfo = previous.leaderInfo;
         deferredSnapshot = previous.deferredSnapshot;
         forwarding = previous.forwarding;

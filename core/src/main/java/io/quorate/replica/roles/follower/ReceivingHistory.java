@@ -7,15 +7,9 @@ import io.quorate.replica.LinkId;
 
 /// Installs the leader's snapshot, if it sends one, and logs the missing txns until NEWLEADER.
 final class ReceivingHistory extends LoggingPhase {
-    private final SyncMode mode;
-
     ReceivingHistory(AcceptingEpoch previous, SyncMode mode) {
-        super(previous);
-        this.mode = mode;
+        super(previous, mode);
         proposals.startAt(history.tree().zxid());
-        if (mode == SyncMode.SNAP || deferredSnapshot.isDeferred()) {
-            committedTxns.ignoreDigestsUntilFirstMatch();
-        }
     }
 
     @Override
@@ -41,7 +35,7 @@ final class ReceivingHistory extends LoggingPhase {
         if (message instanceof PeerMessage.NewLeader newLeader) {
             role.onNewLeader(newLeader.config());
             proposals.skipAcksOfCommitted();
-            return new SavingHistory(this, mode);
+            return new SavingHistory(this);
         }
         return super.onPacket(message);
     }

@@ -22,7 +22,7 @@ public final class Replicating extends LoggingPhase {
         super(previous);
     }
 
-    FollowerPhase enter(SyncMode mode, boolean stillNeedsSnapshot) {
+    FollowerPhase enter(boolean stillNeedsSnapshot) {
         long epoch = leaderInfo.newEpoch();
         link.onUpToDate();
         context.membership().writeConfigNode();

@@ -13,7 +13,6 @@ final class SavingHistory extends LoggingPhase {
         UPTODATE
     }
 
-    private final SyncMode mode;
     private final long epoch;
 
     /// The last zxid before NEWLEADER.
@@ -21,9 +20,8 @@ final class SavingHistory extends LoggingPhase {
 
     private Awaited awaited = Awaited.HISTORY_SAVED;
 
-    SavingHistory(ReceivingHistory previous, SyncMode mode) {
+    SavingHistory(ReceivingHistory previous) {
         super(previous);
-        this.mode = mode;
         epoch = leaderInfo.newEpoch();
         initialHistory = history.lastLogged();
     }
@@ -77,6 +75,6 @@ final class SavingHistory extends LoggingPhase {
             link.fail(Sentence.of("the configuration has changed"));
             return this;
         }
-        return new Replicating(this).enter(mode, stillNeedsSnapshot());
+        return new Replicating(this).enter(stillNeedsSnapshot());
     }
 }

@@ -10,15 +10,6 @@ import java.util.TreeSet;
 /// The leader's side of discovery (Zab phase 1). It chooses an epoch that is higher than the accepted epochs of a
 /// quorum, then collects a quorum's promise to ignore older leaders.
 public final class Discovery {
-    /// The outcome of an ACKEPOCH.
-    public enum Verdict {
-        COUNTED,
-        /// The learner may continue, but does not count towards the quorum.
-        NOT_COUNTED,
-        /// The learner's history is more recent than the leader's, so it must be rejected.
-        MORE_RECENT
-    }
-
     private final EnsembleConfig config;
     private final long leaderEpoch;
     private final Zxid leaderZxid;
@@ -63,22 +54,21 @@ public final class Discovery {
         return epoch;
     }
 
-    public Verdict onAckEpoch(ServerId learner, boolean observer, Zxid lastZxid, OptionalLong currentEpoch) {
-        if (hasQuorum()) {
-            return Verdict.NOT_COUNTED;
-        }
-        if (currentEpoch.isEmpty() || lastZxid.equals(Zxid.UNKNOWN)) {
-            return Verdict.NOT_COUNTED;
+    /// Counts a learner's ACKEPOCH if it is a new promise of a follower.
+    ///
+    /// @return false if the learner's history is more recent than the leader's, so that it must be rejected
+    public boolean onAckEpoch(ServerId learner, boolean observer, Zxid lastZxid, OptionalLong currentEpoch) {
+        if (hasQuorum() || currentEpoch.isEmpty() || lastZxid.equals(Zxid.UNKNOWN)) {
+            return true;
         }
         long learnerEpoch = currentEpoch.getAsLong();
         if (learnerEpoch > leaderEpoch || (learnerEpoch == leaderEpoch && lastZxid.isAfter(leaderZxid))) {
-            return Verdict.MORE_RECENT;
+            return false;
         }
-        if (observer) {
-            return Verdict.NOT_COUNTED;
+        if (!observer) {
+            acknowledged.add(learner);
         }
-        acknowledged.add(learner);
-        return Verdict.COUNTED;
+        return true;
     }
 
     /// Whether the new epoch rests on a report or a promise of `learner`.

@@ -34,25 +34,25 @@ class DiscoveryTest {
         discovery.onLearnerInfo(id(2), false, 1);
         assertThat(discovery.hasQuorum()).isFalse();
         assertThat(discovery.onAckEpoch(id(2), false, Zxid.of(3, 7), OptionalLong.of(3)))
-                .isEqualTo(Discovery.Verdict.COUNTED);
+                .isTrue();
         assertThat(discovery.hasQuorum()).isTrue();
     }
 
     @Test
     void learnerWithAMoreRecentHistoryIsRejected() {
         assertThat(discovery.onAckEpoch(id(2), false, Zxid.of(3, 8), OptionalLong.of(3)))
-                .isEqualTo(Discovery.Verdict.MORE_RECENT);
+                .isFalse();
         assertThat(discovery.onAckEpoch(id(3), false, Zxid.of(1, 1), OptionalLong.of(4)))
-                .isEqualTo(Discovery.Verdict.MORE_RECENT);
+                .isFalse();
         assertThat(discovery.hasQuorum()).isFalse();
     }
 
     @Test
     void learnerThatAlreadyAcceptedTheEpochIsNotCounted() {
         assertThat(discovery.onAckEpoch(id(2), false, Zxid.of(3, 7), OptionalLong.empty()))
-                .isEqualTo(Discovery.Verdict.NOT_COUNTED);
+                .isTrue();
         assertThat(discovery.onAckEpoch(id(3), false, Zxid.UNKNOWN, OptionalLong.of(1)))
-                .isEqualTo(Discovery.Verdict.NOT_COUNTED);
+                .isTrue();
         assertThat(discovery.hasQuorum()).isFalse();
     }
 

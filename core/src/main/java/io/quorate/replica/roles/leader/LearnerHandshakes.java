@@ -96,8 +96,8 @@ final class LearnerHandshakes {
             learners.drop(learner);
             return;
         }
-        var verdict = discovery.onAckEpoch(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch());
-        if (verdict == Discovery.Verdict.MORE_RECENT && membership.config().isVoter(server) && !isIndispensable()) {
+        boolean mayFollow = discovery.onAckEpoch(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch());
+        if (!mayFollow && membership.config().isVoter(server) && !isIndispensable()) {
             learners.reject(learner, server, "its history is more recent than this leader's");
             return;
         }

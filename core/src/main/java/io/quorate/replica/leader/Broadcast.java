@@ -73,6 +73,7 @@ public final class Broadcast implements Upstream {
     private final Renewals renewals;
     private final ContainerCleaner cleaner;
     private final GrowthGuard growth;
+    private final Reconfiguration reconfiguration;
     private final WriteWarnings warnings;
     private final PeerCapabilities announced;
 
@@ -102,6 +103,7 @@ public final class Broadcast implements Upstream {
         sessions = new GlobalSessions(settings, context.localSessions(), clock, renewals::onExpiryChanged);
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         growth = new GrowthGuard(context);
+        reconfiguration = new Reconfiguration(context);
         announced = new PeerCapabilities(Set.of(), 0, 0, settings.sessionGraceMillis())
                 .with(Feature.EXTENSIONS, settings.writes().extensions())
                 .with(Feature.LOGGED_SESSION_MOVES, settings.sessionGraceMillis() > 0);
@@ -213,8 +215,7 @@ public final class Broadcast implements Upstream {
         Request request = write.request();
         Caller caller = new Caller(write.session(), 0, write.identities());
         if (request instanceof Request.Reconfig reconfig) {
-            return new Reconfiguration(settings, membership, peerTxnLimits, outbox, nextZxid, responsiveFollowers())
-                    .prepare(reconfig, caller, writeContext);
+            return reconfiguration.prepare(reconfig, caller, writeContext, nextZxid, responsiveFollowers());
         }
         Txn txn = Operations.prepare(request, caller, writeContext);
         if (txn instanceof Txn.Failed(ErrorCode error)

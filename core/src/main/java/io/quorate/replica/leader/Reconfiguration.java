@@ -12,6 +12,7 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.PeerTxnLimits;
+import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.broadcast.Acks;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -20,7 +21,6 @@ import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.MembershipChange;
 import io.quorate.zab.quorum.MembershipChange.Refused;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,27 +35,17 @@ final class Reconfiguration {
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
     private final Outbox outbox;
-    private final Zxid zxid;
-    private final Collection<ServerId> synced;
+
+    Reconfiguration(ServerContext context) {
+        settings = context.settings();
+        membership = context.membership();
+        peerTxnLimits = context.peerTxnLimits();
+        outbox = context.outbox();
+    }
 
     /// @param zxid the txn's zxid, which becomes the version of the new configuration
     /// @param synced the synchronized followers
-    Reconfiguration(
-            Settings settings,
-            Membership membership,
-            PeerTxnLimits peerTxnLimits,
-            Outbox outbox,
-            Zxid zxid,
-            Collection<ServerId> synced) {
-        this.settings = settings;
-        this.membership = membership;
-        this.peerTxnLimits = peerTxnLimits;
-        this.outbox = outbox;
-        this.zxid = zxid;
-        this.synced = synced;
-    }
-
-    Txn prepare(Request.Reconfig request, Caller caller, WriteContext writeContext) {
+    Txn prepare(Request.Reconfig request, Caller caller, WriteContext writeContext, Zxid zxid, List<ServerId> synced) {
         ErrorCode error = checkPreconditions(request);
         if (error != ErrorCode.OK) {
             return new Txn.Failed(error);
@@ -71,7 +61,7 @@ final class Reconfiguration {
             outbox.warn("A reconfiguration was refused: " + e.getMessage());
             return new Txn.Failed(e.error());
         }
-        return hasQuorum(requested)
+        return hasQuorum(requested, synced)
                 ? Reconfigure.prepare(requested.text(), caller, writeContext)
                 : new Txn.Failed(ErrorCode.NEW_CONFIG_NO_QUORUM);
     }
@@ -141,7 +131,7 @@ final class Reconfiguration {
                 .orElse(null);
     }
 
-    private boolean hasQuorum(EnsembleConfig requested) {
+    private boolean hasQuorum(EnsembleConfig requested, List<ServerId> synced) {
         List<ServerId> available = new ArrayList<>(synced);
         available.add(settings.self());
         return requested.isQuorum(available);

@@ -253,7 +253,7 @@ final class Replies {
 
     /// The reply to a reconfig: this server's active configuration, as a read would return it.
     private OperationResult reconfigResponse(TxnResult result) {
-        byte[] text = membership.configText().getBytes(StandardCharsets.UTF_8);
+        byte[] text = membership.config().text().getBytes(StandardCharsets.UTF_8);
         return OperationResult.of(
                 new Response.Data(text, Invariant.requireNonNull(result.stat(), "no stat in %s", result)));
     }

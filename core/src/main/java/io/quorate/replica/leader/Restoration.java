@@ -49,7 +49,8 @@ public final class Restoration {
         // Keep this ensemble's configuration, not the one in the snapshot.
         return standalone
                 ? tree
-                : tree.withConfig(membership.configText(), membership.config().version(), clock.wallMillis());
+                : tree.withConfig(
+                        membership.config().text(), membership.config().version(), clock.wallMillis());
     }
 
     /// The highest zxid that occurs in a snapshot. The epoch after the restore must be higher, also in a new ensemble:

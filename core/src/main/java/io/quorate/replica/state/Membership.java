@@ -30,8 +30,6 @@ public final class Membership {
     /// The previously active configuration.
     private EnsembleConfig previous;
 
-    private String configText;
-
     /// The configuration in the tree that was recovered at startup.
     private final String recoveredConfig;
 
@@ -50,7 +48,6 @@ public final class Membership {
         this.configurations = configurations;
         recoveredConfig = history.tree().configText();
         previous = configurations.current();
-        configText = configurations.current().text();
     }
 
     /// The active configuration and the last proposed one.
@@ -67,15 +64,10 @@ public final class Membership {
         return config().isObserver(settings.self());
     }
 
-    /// The active configuration as clients and peers see it. Cached, because every status contains it.
-    public String configText() {
-        return configText;
-    }
-
     /// Writes the active configuration to `/zookeeper/config`, except on a standalone server.
     public void writeConfigNode() {
         if (!settings.standalone()) {
-            history.writeConfigNode(configText, config().version(), clock.wallMillis());
+            history.writeConfigNode(config().text(), config().version(), clock.wallMillis());
         }
     }
 
@@ -118,7 +110,6 @@ public final class Membership {
         }
         previous = config();
         update(configurations.activate(committed));
-        configText = committed.text();
         outbox.emit(new Effect.Reconfigured(committed));
         return true;
     }

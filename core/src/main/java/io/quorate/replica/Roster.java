@@ -22,14 +22,10 @@ public record Roster(
         long birthMillis,
         long lastBackupMillis,
         long joinedMillis) {
-    public static final Roster EMPTY = new Roster(0, Set.of(), Map.of());
+    public static final Roster EMPTY = new Roster(0, Set.of(), Map.of(), 0, 0, 0);
 
     public Roster {
         formerMembers = Collections.unmodifiableSet(new TreeSet<>(formerMembers));
         memoryLimits = Collections.unmodifiableMap(new TreeMap<>(memoryLimits));
-    }
-
-    public Roster(long recoveredEpoch, Set<ServerId> formerMembers, Map<ServerId, Long> memoryLimits) {
-        this(recoveredEpoch, formerMembers, memoryLimits, 0, 0, 0);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.leader.Learner;
 import java.util.ArrayList;
@@ -141,7 +142,8 @@ class MissedTxnsTest {
         LinkId link = new LinkId(1000 + ensemble.trace.size());
         var id = new ServerId(Learner.FIRST_BACKUP_ID);
         leader.post(new Event.LearnerConnected(link));
-        leader.post(new Event.FromLearner(link, new PeerMessage.LearnerInfo(true, 0, id, Learner.PROTOCOL_VERSION, 0)));
+        leader.post(
+                new Event.FromLearner(link, new PeerMessage.LearnerInfo(true, 0, id, PeerCodec.PROTOCOL_VERSION, 0)));
         leader.post(new Event.FromLearner(link, new PeerMessage.AckEpoch(Zxid.of(1, 2), OptionalLong.empty())));
     }
 

@@ -13,6 +13,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
@@ -375,7 +376,7 @@ class ReconfigurationTest {
     }
 
     private static PeerMessage.LearnerInfo learnerInfo(long configVersion) {
-        return new PeerMessage.LearnerInfo(false, 1, new ServerId(1), Learner.PROTOCOL_VERSION, configVersion);
+        return new PeerMessage.LearnerInfo(false, 1, new ServerId(1), PeerCodec.PROTOCOL_VERSION, configVersion);
     }
 
     private boolean hasLoggedAChange(long id) {

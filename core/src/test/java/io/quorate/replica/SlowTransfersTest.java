@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
-import io.quorate.replica.leader.Learner;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -55,7 +55,7 @@ final class SlowTransfersTest {
     private LinkId beginSnapshot() {
         server.receiveVotes(voteFor(3), ServerState.FOLLOWING, 1);
         LinkId link = server.connectToLeader();
-        server.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, Learner.PROTOCOL_VERSION)));
+        server.step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, PeerCodec.PROTOCOL_VERSION)));
         server.step(new Event.FromLeader(link, new PeerMessage.Snap(START)));
         return link;
     }
@@ -95,7 +95,7 @@ final class SlowTransfersTest {
     private void sendLearnerInfo(LinkId link, long id) {
         server.step(new Event.LearnerConnected(link));
         PeerMessage.FromLearner info =
-                new PeerMessage.LearnerInfo(false, 0, new ServerId(id), Learner.PROTOCOL_VERSION, 0);
+                new PeerMessage.LearnerInfo(false, 0, new ServerId(id), PeerCodec.PROTOCOL_VERSION, 0);
         server.step(new Event.FromLearner(link, info));
     }
 

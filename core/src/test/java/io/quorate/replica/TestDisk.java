@@ -145,7 +145,7 @@ final class TestDisk {
         log.clear();
         acceptedEpoch = epoch;
         currentEpoch = epoch;
-        roster = new Roster(epoch, Set.of(), Map.of());
+        roster = new Roster(epoch, Set.of(), Map.of(), 0, 0, 0);
     }
 
     private void clearHistory() {

@@ -10,6 +10,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.snapshot.ZnodeImage;
@@ -60,7 +61,7 @@ class TreeBuilderTest {
     /// Loading computes digests from encoded bytes, so this also checks that code against the digests from
     /// txns.
     private void assertFileRoundTrip(Tree tree) {
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder);
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder, JuteReader.MAX_BUFFER_BYTES);
         SnapshotEncoder.forFile(tree).forEachRemaining(chunk -> {
             byte[] once = chunk.clone();
             assertThat(decoder.feed(once, 0, once.length)).isEqualTo(once.length);

@@ -82,21 +82,11 @@ public final class SnapshotDecoder {
     }
 
     /// Creates a decoder for a snapshot file. Feed the whole file, then check {@link #isComplete()}.
-    public static SnapshotDecoder forFile(SnapshotSink sink) {
-        return forFile(sink, JuteReader.MAX_BUFFER_BYTES);
-    }
-
-    /// Creates a decoder for a snapshot file, with a configured maximum buffer size.
     public static SnapshotDecoder forFile(SnapshotSink sink, int maxBufferBytes) {
         return new SnapshotDecoder(sink, true, maxBufferBytes);
     }
 
     /// Creates a decoder for the stream that follows a SNAP packet.
-    public static SnapshotDecoder forStream(SnapshotSink sink) {
-        return forStream(sink, JuteReader.MAX_BUFFER_BYTES);
-    }
-
-    /// Creates a decoder for the stream that follows a SNAP packet, with a configured maximum buffer size.
     public static SnapshotDecoder forStream(SnapshotSink sink, int maxBufferBytes) {
         return new SnapshotDecoder(sink, false, maxBufferBytes);
     }

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The state that a leader or observer master keeps for one connected learner.
 public final class Learner {
-    /// The version of the quorum protocol since ZooKeeper 3.4.
-    public static final int PROTOCOL_VERSION = PeerCodec.PROTOCOL_VERSION;
-
     /// `quorate backup` connects as an observer with at least this id, far above the ids of members.
     public static final long FIRST_BACKUP_ID = 1_000_000;
 
@@ -125,7 +122,7 @@ public final class Learner {
         if (info.server().equals(master)) {
             return "it has the id of this server; check its myid file";
         }
-        if (info.protocolVersion() < PROTOCOL_VERSION) {
+        if (info.protocolVersion() < PeerCodec.PROTOCOL_VERSION) {
             return "it uses a protocol older than that of ZooKeeper 3.4";
         }
         if (info.configVersion() > configurations.newest().version()) {
@@ -147,7 +144,8 @@ public final class Learner {
     public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader) {
         boolean extensions = leader.has(Feature.EXTENSIONS) && !supportsLongCounters;
         PeerCapabilities offered = supportsFailover() ? leader : PeerCapabilities.NONE;
-        return new PeerMessage.LeaderInfo(epoch, PROTOCOL_VERSION, false, offered.with(Feature.EXTENSIONS, extensions));
+        return new PeerMessage.LeaderInfo(
+                epoch, PeerCodec.PROTOCOL_VERSION, false, offered.with(Feature.EXTENSIONS, extensions));
     }
 
     /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.

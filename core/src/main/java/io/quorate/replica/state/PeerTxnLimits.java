@@ -79,11 +79,6 @@ public final class PeerTxnLimits {
         return Collections.unmodifiableMap(reported);
     }
 
-    /// The limit that this server reports to the others.
-    public int ownBytes() {
-        return limits.maxReadBytes();
-    }
-
     /// The limit of `server`, or the assumed limit if it has reported none.
     public int bytesOf(ServerId server) {
         if (server.equals(self)) {

@@ -62,7 +62,8 @@ public final class ServerContext {
 
         peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.peerTxnLimits());
         var backoff = new Election.ResendBackoff(peers.minRepeatMillis(), peers.maxRepeatMillis());
-        election = new Election(settings.self(), configurations, backoff, peerTxnLimits.ownBytes(), outbox);
+        election = new Election(
+                settings.self(), configurations, backoff, settings.txns().maxReadBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         members = new Members(settings, recovered, membership, outbox);
         memory = new TreeMemory(settings, history, membership, members, clock);

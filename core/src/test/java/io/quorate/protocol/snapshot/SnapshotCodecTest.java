@@ -12,6 +12,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.Bytes;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.TxnDigest;
@@ -29,7 +30,7 @@ class SnapshotCodecTest {
     private static final int LAST_ZXID_SECTION = 8;
 
     private final InMemorySnapshot read = new InMemorySnapshot();
-    private final SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
+    private final SnapshotDecoder decoder = SnapshotDecoder.forFile(read, JuteReader.MAX_BUFFER_BYTES);
 
     @Test
     void aStreamMatchesZooKeeper() {
@@ -67,7 +68,7 @@ class SnapshotCodecTest {
         for (int round = 0; round < 200; round++) {
             int maxChunk = 1 + random.nextInt(round < 100 ? 7 : 5000);
             InMemorySnapshot sink = new InMemorySnapshot();
-            SnapshotDecoder fresh = SnapshotDecoder.forFile(sink);
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(sink, JuteReader.MAX_BUFFER_BYTES);
             for (int position = 0; position < bytes.length; ) {
                 int length = Math.min(1 + random.nextInt(maxChunk), bytes.length - position);
                 // The decoder must not keep a reference to the input.
@@ -88,7 +89,7 @@ class SnapshotCodecTest {
         byte[] more = Arrays.copyOf(stream, stream.length + 20);
         for (int cut = 0; cut < stream.length; cut++) {
             InMemorySnapshot sink = new InMemorySnapshot();
-            SnapshotDecoder fresh = SnapshotDecoder.forStream(sink);
+            SnapshotDecoder fresh = SnapshotDecoder.forStream(sink, JuteReader.MAX_BUFFER_BYTES);
 
             assertThat(fresh.feed(more, 0, cut)).isEqualTo(cut);
             assertThat(fresh.isComplete()).isFalse();
@@ -110,7 +111,7 @@ class SnapshotCodecTest {
 
         for (byte[] bytes : List.of(before39, before36)) {
             InMemorySnapshot sink = new InMemorySnapshot();
-            SnapshotDecoder fresh = SnapshotDecoder.forFile(sink);
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(sink, JuteReader.MAX_BUFFER_BYTES);
             fresh.feed(bytes, 0, bytes.length);
 
             assertThat(fresh.isComplete()).isTrue();
@@ -169,7 +170,7 @@ class SnapshotCodecTest {
         int lastZxid = bytes.length - LAST_ZXID_SECTION - ONE_SEAL;
         int digest = lastZxid - DIGEST_SECTION - ONE_SEAL;
         for (int length = 0; length < bytes.length; length++) {
-            SnapshotDecoder fresh = SnapshotDecoder.forFile(new InMemorySnapshot());
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(new InMemorySnapshot(), JuteReader.MAX_BUFFER_BYTES);
             fresh.feed(bytes, 0, length);
 
             assertThat(fresh.isComplete()).as("cut at %s", length).isEqualTo(length == lastZxid || length == digest);
@@ -183,7 +184,7 @@ class SnapshotCodecTest {
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << (bit % 8));
-            SnapshotDecoder fresh = SnapshotDecoder.forFile(new InMemorySnapshot());
+            SnapshotDecoder fresh = SnapshotDecoder.forFile(new InMemorySnapshot(), JuteReader.MAX_BUFFER_BYTES);
             try {
                 fresh.feed(damaged, 0, damaged.length);
                 assertThat(fresh.isComplete()).as("bit %s", bit).isFalse();
@@ -203,7 +204,7 @@ class SnapshotCodecTest {
             out.writeString("BenWasHere");
         });
 
-        SnapshotDecoder.forStream(read).feed(bytes, 0, bytes.length);
+        SnapshotDecoder.forStream(read, JuteReader.MAX_BUFFER_BYTES).feed(bytes, 0, bytes.length);
 
         assertThat(read.znodes.getFirst().acl()).isEqualTo(Acl.OPEN);
     }
@@ -218,7 +219,7 @@ class SnapshotCodecTest {
         byte[] bytes = encoded(SnapshotEncoder.forStream(snapshot));
 
         assertThat(Bytes.hex(bytes)).startsWith("00000000" + "00000002" + "0000000000000001");
-        SnapshotDecoder.forStream(read).feed(bytes, 0, bytes.length);
+        SnapshotDecoder.forStream(read, JuteReader.MAX_BUFFER_BYTES).feed(bytes, 0, bytes.length);
         assertSame(read, snapshot);
     }
 
@@ -241,18 +242,19 @@ class SnapshotCodecTest {
         byte[] acl = hex("00000000 00000001 0000000000000001 7fffffff");
         byte[] sessions = hex("80000000");
         for (byte[] bytes : List.of(path, data, acl, sessions)) {
-            assertMalformed(
-                    () -> SnapshotDecoder.forStream(new InMemorySnapshot()).feed(bytes, 0, bytes.length));
+            assertMalformed(() -> SnapshotDecoder.forStream(new InMemorySnapshot(), JuteReader.MAX_BUFFER_BYTES)
+                    .feed(bytes, 0, bytes.length));
         }
     }
 
     @Test
     void aWrongMagicOrSignatureIsMalformed() {
-        assertMalformed(() -> SnapshotDecoder.forFile(new InMemorySnapshot())
+        assertMalformed(() -> SnapshotDecoder.forFile(new InMemorySnapshot(), JuteReader.MAX_BUFFER_BYTES)
                         .feed(hex("5a4b4c47 00000002 0000000000000000"), 0, 16))
                 .hasMessage("snapshot begins with 5a4b4c47; expected 5a4b534e");
         byte[] unsigned = hex("00000000 00000000 00000001 2f 0000000a 42656e57617348657266");
-        assertMalformed(() -> SnapshotDecoder.forStream(new InMemorySnapshot()).feed(unsigned, 0, unsigned.length));
+        assertMalformed(() -> SnapshotDecoder.forStream(new InMemorySnapshot(), JuteReader.MAX_BUFFER_BYTES)
+                .feed(unsigned, 0, unsigned.length));
     }
 
     static InMemorySnapshot sample(int znodes) {

@@ -8,6 +8,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.txn.TxnDigest;
 import java.io.ByteArrayInputStream;
@@ -42,7 +43,7 @@ class StockSnapshotsTest {
         DataTree tree = stockTree();
         InMemorySnapshot read = new InMemorySnapshot();
         byte[] bytes = stockFile(tree);
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(read, JuteReader.MAX_BUFFER_BYTES);
 
         decoder.feed(bytes, 0, bytes.length);
 
@@ -62,7 +63,7 @@ class StockSnapshotsTest {
         SerializeUtils.serializeSnapshot(tree, archive, Map.of(77L, 8000));
         archive.writeString("BenWasHere", "signature");
         InMemorySnapshot read = new InMemorySnapshot();
-        SnapshotDecoder decoder = SnapshotDecoder.forStream(read);
+        SnapshotDecoder decoder = SnapshotDecoder.forStream(read, JuteReader.MAX_BUFFER_BYTES);
 
         assertThat(decoder.feed(bytes.toByteArray(), 0, bytes.size())).isEqualTo(bytes.size());
 

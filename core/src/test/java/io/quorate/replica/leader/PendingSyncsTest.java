@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.state.Outbox;
@@ -34,7 +35,7 @@ class PendingSyncsTest {
     private Learner learner(boolean observes, int server, int link) {
         Learner learner = new Learner(new LinkId(link), new Outbox(), 0);
         learner.onLearnerInfo(
-                new PeerMessage.LearnerInfo(observes, 0, new ServerId(server), Learner.PROTOCOL_VERSION, 0));
+                new PeerMessage.LearnerInfo(observes, 0, new ServerId(server), PeerCodec.PROTOCOL_VERSION, 0));
         learner.setStage(Learner.Stage.ACTIVE);
         learners.add(learner);
         return learner;

@@ -99,7 +99,7 @@ final class SurvivorTest {
         assertThat(started.tree().zxid()).isEqualTo(Zxid.startOf(epoch));
         assertThat(started.acceptedEpoch()).isEqualTo(epoch);
         assertThat(started.currentEpoch()).isEqualTo(epoch);
-        assertThat(started.roster()).isEqualTo(new Roster(epoch, Set.of(), Map.of()));
+        assertThat(started.roster()).isEqualTo(new Roster(epoch, Set.of(), Map.of(), 0, 0, 0));
         assertThat(started.rejoin()).isEqualTo(Rejoin.NONE);
         assertThat(started.tree().sessionCount()).isZero();
         assertThat(started.tree().find("/2")).isNull();

@@ -35,7 +35,7 @@ public final class Connecting extends FollowerPhase {
                     context.settings().self(),
                     PeerCodec.PROTOCOL_VERSION,
                     context.membership().config().version(),
-                    PeerCapabilities.ofServer(context.peerTxnLimits().ownBytes()),
+                    PeerCapabilities.ofServer(context.settings().txns().maxReadBytes()),
                     context.standing().report()));
         }
         return this;

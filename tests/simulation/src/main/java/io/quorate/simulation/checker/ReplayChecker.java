@@ -1,6 +1,7 @@
 package io.quorate.simulation.checker;
 
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
@@ -119,7 +120,7 @@ final class ReplayChecker implements SimulationListener {
 
     private static Tree copy(SnapshotSource source) {
         TreeBuilder builder = new TreeBuilder();
-        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder);
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder, JuteReader.MAX_BUFFER_BYTES);
         SnapshotEncoder encoder = SnapshotEncoder.forFile(source);
         try {
             while (encoder.hasNext()) {

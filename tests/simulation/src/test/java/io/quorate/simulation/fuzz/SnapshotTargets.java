@@ -2,6 +2,7 @@ package io.quorate.simulation.fuzz;
 
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Fuzz targets for snapshots, as files and as the stream after a SNAP packet.
@@ -46,7 +47,8 @@ final class SnapshotTargets {
         file(Checksums.snapshot(body, NAMED));
     }
 
-    private static void decode(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) throws Exception {
+    private static void decode(byte[] bytes, BiFunction<SnapshotSink, Integer, SnapshotDecoder> format)
+            throws Exception {
         SnapshotContent whole = GuardedDecoder.decodeOrNull(bytes, () -> SnapshotContent.whole(bytes, format));
         SnapshotContent cut = SnapshotContent.cut(bytes, format);
         DeepEquality.check(whole == null, cut == null);
@@ -63,7 +65,7 @@ final class SnapshotTargets {
     }
 
     /// A tree that was decoded must survive encoding and decoding.
-    private static void tree(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) throws Exception {
+    private static void tree(byte[] bytes, BiFunction<SnapshotSink, Integer, SnapshotDecoder> format) throws Exception {
         Tree tree = GuardedDecoder.decodeWithin(
                 GuardedDecoder.CONSTANT_BYTES + TREE_BYTES_PER_BYTE * bytes.length,
                 MalformedException.class,
@@ -73,9 +75,9 @@ final class SnapshotTargets {
         }
     }
 
-    private static Tree treeOf(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format, Zxid zxid) {
+    private static Tree treeOf(byte[] bytes, BiFunction<SnapshotSink, Integer, SnapshotDecoder> format, Zxid zxid) {
         TreeBuilder builder = new TreeBuilder();
-        SnapshotDecoder decoder = format.apply(builder);
+        SnapshotDecoder decoder = format.apply(builder, JuteReader.MAX_BUFFER_BYTES);
         decoder.feed(bytes, 0, bytes.length);
         if (!decoder.isComplete()) {
             throw new MalformedException("it ends in the middle");
@@ -105,18 +107,18 @@ final class SnapshotTargets {
         private int consumed;
         private boolean finished;
 
-        static SnapshotContent whole(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
+        static SnapshotContent whole(byte[] bytes, BiFunction<SnapshotSink, Integer, SnapshotDecoder> format) {
             SnapshotContent content = new SnapshotContent();
-            SnapshotDecoder decoder = format.apply(content);
+            SnapshotDecoder decoder = format.apply(content, JuteReader.MAX_BUFFER_BYTES);
             content.consumed = decoder.feed(bytes, 0, bytes.length);
             content.finished = decoder.isComplete();
             return content;
         }
 
         /// Decodes in pieces. Returns null if the input is rejected.
-        static @Nullable SnapshotContent cut(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
+        static @Nullable SnapshotContent cut(byte[] bytes, BiFunction<SnapshotSink, Integer, SnapshotDecoder> format) {
             SnapshotContent content = new SnapshotContent();
-            SnapshotDecoder decoder = format.apply(content);
+            SnapshotDecoder decoder = format.apply(content, JuteReader.MAX_BUFFER_BYTES);
             try {
                 for (int length : Pieces.of(bytes)) {
                     int taken = decoder.feed(bytes, content.consumed, length);

@@ -487,6 +487,22 @@
         </plugins>
       </build>
     </profile>
+    <!-- Only for `./check`, which puts these jars on Maven's own class path. -->
+    <profile>
+      <id>lint-jars</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>quick</id>
       <activation>
@@ -658,11 +674,11 @@
                   <include>src/*/java/**/*.java</include>
                   <include>examples/*/src/**/*.java</include>
                 </includes>
+                <!-- It also sorts imports, and removes unused ones. -->
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
                   <style>PALANTIR</style>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>

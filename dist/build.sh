@@ -63,15 +63,16 @@ need_jdk() {
   export JAVA_HOME=$found
 }
 
-# Runs the installed Maven, or else the wrapper, which downloads one.
+# Runs the installed Maven, or else the wrapper, which downloads one. `maven_launcher` may name another command.
 maven() {
   local command=$root/mvnw options
   ! command -v mvn >/dev/null 2>&1 || command=mvn
   # Compiling inside Maven takes a fifth less CPU time than a process for each module, and needs that process's options.
   options=$(sed -n 's#.*<arg>-J\(.*\)</arg>#\1#p' "$root/pom.xml" | tr '\n' ' ')
   case ${MAVEN_OPTS:-} in *-XX:+Use*GC*) options=${options/-XX:+UseSerialGC/} ;; esac
+  # Most of what a compiler allocates is garbage when a module is done, so the young generation is large.
   (cd "$root" && MAVEN_OPTS="$options -Xms1g -Xmx2g -Xmn800m -XX:ReservedCodeCacheSize=400m ${MAVEN_OPTS:-}" \
-    "$command" -B -ntp -Dstyle.color=never -Dmaven.compiler.fork=false "$@")
+    "${maven_launcher:-$command}" -B -ntp -Dstyle.color=never -Dmaven.compiler.fork=false "$@")
 }
 
 # maven_errors LOG: the start of a failed test's message is joined into its line, since the first line is often empty.

@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import static io.quorate.client.ServiceInstance.MAX_PORT;
+import io.quorate.model.HostPort;
 import static io.quorate.client.ServiceInstance.NO_PORT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -80,7 +80,7 @@ final class InstanceJson {
     /// Some frameworks write 0 or -1 for no port.
     private static int port(String number) {
         int port = Integer.parseInt(number);
-        return port < 1 || port > MAX_PORT ? NO_PORT : port;
+        return port < 1 || port > HostPort.MAX_PORT ? NO_PORT : port;
     }
 
     private static String portOrNull(int port) {

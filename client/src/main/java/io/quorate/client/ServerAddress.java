@@ -1,10 +1,10 @@
 package io.quorate.client;
 
+import io.quorate.model.HostPort;
 /// The address of a server. `host` is a name, or an IP address without brackets.
 public record ServerAddress(String host, int port) {
     public static final int DEFAULT_PORT = 2181;
 
-    private static final int LARGEST_PORT = 65535;
 
     /// Reads `host`, `host:port`, `[v6]`, `[v6]:port`, or a bare IPv6 address.
     ///
@@ -39,13 +39,8 @@ public record ServerAddress(String host, int port) {
     }
 
     private static int port(String text, String port) {
-        int number;
-        try {
-            number = Integer.parseInt(port.strip());
-        } catch (NumberFormatException e) {
-            number = -1;
-        }
-        if (number < 1 || number > LARGEST_PORT) {
+        int number = HostPort.parsePort(port.strip());
+if (number == 0) {
             throw new IllegalArgumentException(
                     "server address '" + text + "' has port '" + port + "'; expected a number from 1 to 65535");
         }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.model.HostPort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// use too.
 public final class ServiceInstance {
     static final int NO_PORT = 0;
-    static final int MAX_PORT = 65_535;
 
     private final String id;
     private final String address;
@@ -156,7 +156,7 @@ public final class ServiceInstance {
     }
 
     private static int checkPort(int port) {
-        if (port < 1 || port > MAX_PORT) {
+        if (port < 1 || port > HostPort.MAX_PORT) {
             throw new IllegalArgumentException(
                     "The port " + port + " must be from 1 to 65535. Give the port that the service has bound.");
         }

@@ -14,4 +14,9 @@ public record StoredStat(
         long pzxid) {
     /// The stat of a system znode in a new tree.
     public static final StoredStat ZERO = new StoredStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+
+    /// Returns a copy with the fields that change without a write to the znode's data.
+    public StoredStat with(int cversion, int aversion, long pzxid) {
+        return new StoredStat(czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, pzxid);
+    }
 }

@@ -16,25 +16,12 @@ record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat 
     }
 
     ZnodeContent withAversion(int aversion) {
-        return withStat(stat.cversion(), aversion, stat.pzxid());
+        return new ZnodeContent(data, acl, stat.with(stat.cversion(), aversion, stat.pzxid()));
     }
 
     /// Returns a copy with the stat fields that change when a child is created or deleted.
     ZnodeContent withChildHistory(ChildHistory history) {
-        return withStat(history.cversion(), stat.aversion(), history.pzxid());
+        return new ZnodeContent(data, acl, stat.with(history.cversion(), stat.aversion(), history.pzxid()));
     }
 
-    private ZnodeContent withStat(int cversion, int aversion, long pzxid) {
-        StoredStat changed = new StoredStat(
-                stat.czxid(),
-                stat.mzxid(),
-                stat.ctime(),
-                stat.mtime(),
-                stat.version(),
-                cversion,
-                aversion,
-                stat.ephemeralOwner(),
-                pzxid);
-        return new ZnodeContent(data, acl, changed);
-    }
 }

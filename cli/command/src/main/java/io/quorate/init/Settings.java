@@ -1,5 +1,6 @@
 package io.quorate.init;
 
+import io.quorate.model.HostPort;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PrintableText;
@@ -22,7 +23,7 @@ record Settings(
     /// Stands for the name of the host in a directory.
     static final String HOST = "{host}";
 
-    static final int MAX_PORT_OFFSET = 65_535 - Port.ADMIN.usual;
+    static final int MAX_PORT_OFFSET = HostPort.MAX_PORT - Port.ADMIN.usual;
 
     /// The ports of a server.
     enum Port {

@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.model.HostPort;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import java.io.IOException;
@@ -108,13 +109,9 @@ record EnsembleFiles(Path directory) {
     }
 
     private static int port(Path config, String key, String text) {
-        try {
-            int port = Integer.parseInt(text.strip());
-            if (port > 0 && port <= 65535) {
-                return port;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below, with the path.
+        int port = HostPort.parsePort(text.strip());
+        if (port > 0) {
+            return port;
         }
         throw new CommandException(config + " has the port '" + text + "' for " + key + "; 1 to 65535 was expected.");
     }

@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.model.HostPort;
 import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
     static final int MAX_SERVERS = 9;
     static final int DEFAULT_SERVERS = 3;
     static final int DEFAULT_PORT = 2181;
-    static final int MAX_PORT = 65_535;
 
     /// Added to the client port: 2181 gives 2881 and 3881, as in many tutorials.
     private static final int QUORUM_PORTS = 700;
@@ -21,7 +21,7 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
     /// Client port 2181 gives 8081. If the result would be too large, the same offset is subtracted instead.
     private static final int ADMIN_PORTS = 5900;
 
-    static final int HIGHEST_PORT = MAX_PORT - ELECTION_PORTS - MAX_SERVERS;
+    static final int HIGHEST_PORT = HostPort.MAX_PORT - ELECTION_PORTS - MAX_SERVERS;
 
     LocalEnsemble {
         servers = List.copyOf(servers);
@@ -51,7 +51,7 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
                     clientPort,
                     alone ? 0 : clientPort + QUORUM_PORTS,
                     alone ? 0 : clientPort + ELECTION_PORTS,
-                    clientPort <= MAX_PORT - ADMIN_PORTS ? clientPort + ADMIN_PORTS : clientPort - ADMIN_PORTS));
+                    clientPort <= HostPort.MAX_PORT - ADMIN_PORTS ? clientPort + ADMIN_PORTS : clientPort - ADMIN_PORTS));
         }
         return new LocalEnsemble(directory, servers);
     }

@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.model.HostPort;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
@@ -71,7 +72,7 @@ final class PortCheck {
                 ensemble.servers().stream()
                         .map(server -> server.withAdminPort(IntStream.rangeClosed(0, PROPOSALS)
                                 .map(i -> server.adminPort() + i * STEP)
-                                .filter(port -> port == 0 || (port <= LocalEnsemble.MAX_PORT && isFree(port)))
+                                .filter(port -> port == 0 || (port <= HostPort.MAX_PORT && isFree(port)))
                                 .findFirst()
                                 .orElse(server.adminPort())))
                         .toList());

@@ -2,7 +2,7 @@ package io.quorate.shell;
 
 import io.quorate.command.CommandException;
 import io.quorate.shell.session.ConnectTimeout;
-import io.quorate.shell.session.NearestName;
+import io.quorate.model.NearestName;
 import io.quorate.shell.session.ShellStyle;
 import java.nio.file.Path;
 import java.util.ArrayList;

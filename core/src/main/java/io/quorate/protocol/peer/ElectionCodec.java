@@ -1,5 +1,6 @@
 package io.quorate.protocol.peer;
 
+import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteExtent;
@@ -34,7 +35,6 @@ public final class ElectionCodec {
     private static final long VERSION_MULTI_ADDRESS = -65535;
     private static final int HELLO_HEADER_BYTES = 20;
     private static final int MAX_ADDRESS_BYTES = 2048;
-    private static final int MAX_PORT = 65535;
     private static final Pattern SEPARATOR = Pattern.compile("\\|");
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
@@ -177,7 +177,7 @@ public final class ElectionCodec {
     private static boolean isPort(String text) {
         try {
             int port = Integer.parseInt(text);
-            return port >= 0 && port <= MAX_PORT;
+            return port >= 0 && port <= HostPort.MAX_PORT;
         } catch (NumberFormatException e) {
             return false;
         }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 public final class ServerLine {
     private static final String FORM =
             "host:port:port or host:port:port:type, optionally followed by ;clientPort or ;clientPort;secureClientPort";
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_PARTS = 4;
     private static final int MAX_SECTIONS = 3;
 
@@ -121,14 +120,8 @@ public final class ServerLine {
     }
 
     private int port(String text) throws MalformedConfigException {
-        try {
-            int port = Integer.parseInt(text.trim());
-            if (port > 0 && port <= MAX_PORT) {
-                return port;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below, like a port that is out of range.
-        }
+        int port = HostPort.parsePort(text.trim());
+if (port > 0) { return port; }
         throw new MalformedConfigException(
                 key + "=" + value + " is not valid: expected a port from 1 to 65535 instead of '" + text + "'");
     }

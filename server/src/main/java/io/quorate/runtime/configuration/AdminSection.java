@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.model.HostPort;
 import io.quorate.runtime.configuration.ServerConfig.Admin;
 import io.quorate.runtime.configuration.ServerConfig.MetricsPort;
 import io.quorate.runtime.configuration.ServerConfig.SnapshotCommands;
@@ -129,7 +130,7 @@ record AdminSection(ConfigValues values) {
     private int port(String key, int defaultPort) throws InvalidConfigException {
         String expected = "a port from 1 to 65535, or 0 for any free port";
         int port = values.propertyNumber(key, defaultPort, 0, expected);
-        if (port > ConfigValues.MAX_PORT && enabled()) {
+        if (port > HostPort.MAX_PORT && enabled()) {
             throw InvalidConfigException.badValue(key, String.valueOf(port), expected);
         }
         return port;

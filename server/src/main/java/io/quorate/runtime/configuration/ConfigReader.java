@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.model.HostPort;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ServerId;
 import io.quorate.replica.FailoverSettings;
@@ -237,7 +238,7 @@ public final class ConfigReader {
         }
         String expected = "a port from 1 to 65535, or 0 for any free port";
         int port = values.number(key, 0, 0, expected);
-        if (port > ConfigValues.MAX_PORT) {
+        if (port > HostPort.MAX_PORT) {
             throw InvalidConfigException.badValue(key, text, expected);
         }
         return port;

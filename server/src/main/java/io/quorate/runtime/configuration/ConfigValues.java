@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// failing that, from a system property, which usually has the prefix `zookeeper.`. In the file, only
 /// {@link PrefixedKeys some keys} take effect with that prefix.
 final class ConfigValues {
-    static final int MAX_PORT = 65_535;
 
     /// The expected value of a duration, for error messages.
     static final String MILLIS = "milliseconds, a whole number";

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
 import io.quorate.replica.MembershipSettings;
 import io.quorate.replica.ObserverSettings;
@@ -182,7 +183,7 @@ record EnsembleSection(
     private int observerMasterPort() throws InvalidConfigException {
         String expected = "a port, or 0 if only the leader serves observers";
         int port = Math.max(0, values.number("observerMasterPort", 0, Integer.MIN_VALUE, expected));
-        if (port > ConfigValues.MAX_PORT) {
+        if (port > HostPort.MAX_PORT) {
             throw InvalidConfigException.badValue("observerMasterPort", String.valueOf(port), expected);
         }
         return port;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.model.NearestName;
 import io.quorate.zab.quorum.ConfigLines;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -187,7 +188,7 @@ final class KnownKeys {
         String nearest = null;
         int best = Math.max(1, unknown.length() / 5) + 1;
         for (String key : KEYS.keySet()) {
-            int editDistance = key.equalsIgnoreCase(unknown) ? 0 : editDistance(key, unknown);
+            int editDistance = key.equalsIgnoreCase(unknown) ? 0 : NearestName.distance(key, unknown);
             if (editDistance < best) {
                 best = editDistance;
                 nearest = key;
@@ -196,19 +197,4 @@ final class KnownKeys {
         return nearest;
     }
 
-    /// The Levenshtein distance.
-    private static int editDistance(String a, String b) {
-        int[] row = new int[b.length() + 1];
-        Arrays.setAll(row, j -> j);
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int replaced = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[b.length()];
-    }
 }

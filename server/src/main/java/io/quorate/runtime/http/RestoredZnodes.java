@@ -44,15 +44,6 @@ final class RestoredZnodes {
 
     /// The end of a session changes the `pzxid` of the parents of its ephemeral znodes.
     private static StoredStat withoutPzxid(StoredStat stat) {
-        return new StoredStat(
-                stat.czxid(),
-                stat.mzxid(),
-                stat.ctime(),
-                stat.mtime(),
-                stat.version(),
-                stat.cversion(),
-                stat.aversion(),
-                stat.ephemeralOwner(),
-                0);
+        return stat.with(stat.cversion(), stat.aversion(), 0);
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.LineSplitter;
-import io.quorate.shell.session.NearestName;
+import io.quorate.model.NearestName;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
 import java.util.Collection;

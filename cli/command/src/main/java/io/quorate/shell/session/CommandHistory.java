@@ -1,5 +1,6 @@
 package io.quorate.shell.session;
 
+import io.quorate.model.NearestName;
 import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.test.server;
 
+import io.quorate.model.HostPort;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import java.nio.file.Path;
@@ -41,7 +42,6 @@ record EnsembleOptions(
     /// Larger ensembles would work, but are not used in practice.
     private static final int MAX_SERVERS = 7;
 
-    private static final int MAX_PORT = 65_535;
 
     /// Parses the options by hand: loading a library would take longer than starting the servers.
     ///
@@ -111,7 +111,7 @@ record EnsembleOptions(
     }
 
     private static int port(long number) {
-        if (number < 0 || number > MAX_PORT) {
+        if (number < 0 || number > HostPort.MAX_PORT) {
             throw new IllegalArgumentException(
                     "invalid port " + number + "; expected 1 to 65535, or 0 for a free port");
         }

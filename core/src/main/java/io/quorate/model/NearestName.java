@@ -1,4 +1,4 @@
-package io.quorate.shell.session;
+package io.quorate.model;
 
 import java.util.Collection;
 import java.util.Locale;
@@ -34,7 +34,7 @@ public final class NearestName {
     }
 
     /// How many letters must be inserted, deleted, replaced or swapped with their neighbour.
-    static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         int[][] distances = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {

@@ -1,10 +1,10 @@
 package io.quorate.client;
 
-import io.quorate.model.HostPort;
 import static io.quorate.client.ServiceInstance.NO_PORT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.JsonReader.MalformedException;
+import io.quorate.model.HostPort;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 

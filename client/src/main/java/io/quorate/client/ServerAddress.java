@@ -2,9 +2,9 @@ package io.quorate.client;
 
 import io.quorate.model.HostPort;
 /// The address of a server. `host` is a name, or an IP address without brackets.
+
 public record ServerAddress(String host, int port) {
     public static final int DEFAULT_PORT = 2181;
-
 
     /// Reads `host`, `host:port`, `[v6]`, `[v6]:port`, or a bare IPv6 address.
     ///
@@ -40,7 +40,7 @@ public record ServerAddress(String host, int port) {
 
     private static int port(String text, String port) {
         int number = HostPort.parsePort(port.strip());
-if (number == 0) {
+        if (number == 0) {
             throw new IllegalArgumentException(
                     "server address '" + text + "' has port '" + port + "'; expected a number from 1 to 65535");
         }

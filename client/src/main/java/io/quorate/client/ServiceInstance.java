@@ -1,9 +1,9 @@
 package io.quorate.client;
 
-import io.quorate.model.HostPort;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.model.HostPort;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -8,7 +8,7 @@ import io.quorate.tree.Znode;
 
 /// deleteContainer: the leader deletes an empty container or an expired TTL znode. The znode may have changed
 /// since the leader selected it, so all conditions are checked again.
-final class DeleteContainer {
+public final class DeleteContainer {
     private DeleteContainer() {}
 
     static Txn prepare(String path, WriteContext context) {
@@ -22,16 +22,22 @@ final class DeleteContainer {
         if (znode.childCount() > 0) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        return isDeletable(znode, context.timeMillis())
+        return znode.isContainer() || context.timeMillis() - znode.storedStat().mtime() > maxAgeMillis(znode, 0)
                 ? new Txn.Delete(OpCode.DELETE_CONTAINER, path)
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
     }
 
-    private static boolean isDeletable(Znode znode, long timeMillis) {
-        if (znode.isContainer()) {
-            return true;
+    /// The time since its mtime after which a znode is due for deletion; `Long.MAX_VALUE` if it is to be kept.
+    ///
+    /// @param maxNeverUsedMillis for a container that never had children; 0 keeps it
+    public static long maxAgeMillis(Znode znode, long maxNeverUsedMillis) {
+        if (znode.childCount() > 0) {
+            return Long.MAX_VALUE;
         }
-        long ageMillis = timeMillis - znode.storedStat().mtime();
-        return znode.isTtl() && znode.ttlMillis() > 0 && ageMillis > znode.ttlMillis();
+        if (znode.isContainer() && znode.storedStat().cversion() > 0) {
+            return Long.MIN_VALUE;
+        }
+        long millis = znode.isTtl() ? znode.ttlMillis() : znode.isContainer() ? maxNeverUsedMillis : 0;
+        return millis > 0 ? millis : Long.MAX_VALUE;
     }
 }

@@ -23,5 +23,4 @@ record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat 
     ZnodeContent withChildHistory(ChildHistory history) {
         return new ZnodeContent(data, acl, stat.with(history.cversion(), stat.aversion(), history.pzxid()));
     }
-
 }

@@ -13,6 +13,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.DigestAt;
 import io.quorate.protocol.txn.Txn;
@@ -62,7 +63,7 @@ class TreeBuilderTest {
     /// txns.
     private void assertFileRoundTrip(Tree tree) {
         SnapshotDecoder decoder = SnapshotDecoder.forFile(builder, JuteReader.MAX_BUFFER_BYTES);
-        SnapshotEncoder.forFile(tree).forEachRemaining(chunk -> {
+        SnapshotEncoder.forFile(tree, Sections.ALL).forEachRemaining(chunk -> {
             byte[] once = chunk.clone();
             assertThat(decoder.feed(once, 0, once.length)).isEqualTo(once.length);
             Arrays.fill(once, (byte) -1);

@@ -1,9 +1,9 @@
 package io.quorate.init;
 
-import io.quorate.model.HostPort;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PrintableText;
+import io.quorate.model.HostPort;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.quorate.launch;
 
-import io.quorate.model.HostPort;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
+import io.quorate.model.HostPort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

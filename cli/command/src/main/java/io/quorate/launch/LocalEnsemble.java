@@ -1,7 +1,7 @@
 package io.quorate.launch;
 
-import io.quorate.model.HostPort;
 import io.quorate.command.CommandException;
+import io.quorate.model.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,9 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
                     clientPort,
                     alone ? 0 : clientPort + QUORUM_PORTS,
                     alone ? 0 : clientPort + ELECTION_PORTS,
-                    clientPort <= HostPort.MAX_PORT - ADMIN_PORTS ? clientPort + ADMIN_PORTS : clientPort - ADMIN_PORTS));
+                    clientPort <= HostPort.MAX_PORT - ADMIN_PORTS
+                            ? clientPort + ADMIN_PORTS
+                            : clientPort - ADMIN_PORTS));
         }
         return new LocalEnsemble(directory, servers);
     }

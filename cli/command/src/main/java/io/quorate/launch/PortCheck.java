@@ -1,9 +1,9 @@
 package io.quorate.launch;
 
-import io.quorate.model.HostPort;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
+import io.quorate.model.HostPort;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.shell;
 
 import io.quorate.command.CommandException;
-import io.quorate.shell.session.ConnectTimeout;
 import io.quorate.model.NearestName;
+import io.quorate.shell.session.ConnectTimeout;
 import io.quorate.shell.session.ShellStyle;
 import java.nio.file.Path;
 import java.util.ArrayList;

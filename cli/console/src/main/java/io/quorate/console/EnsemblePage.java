@@ -70,7 +70,7 @@ final class EnsemblePage {
     }
 
     /// Null if the list of servers does not contain its client address.
-    private static @Nullable Port address(ServerStats.Peer peer) {
+    static @Nullable Port address(ServerStats.Peer peer) {
         boolean tls = peer.clientAddress().isEmpty();
         try {
             ServerAddress address = ConnectString.parse(tls ? peer.secureClientAddress() : peer.clientAddress())

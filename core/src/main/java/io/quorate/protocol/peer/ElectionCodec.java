@@ -166,8 +166,8 @@ public final class ElectionCodec {
     private static String hostOf(String address) {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? "" : address.substring(0, colon);
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        String hostName = bracketed ? host.substring(1, host.length() - 1) : host;
+        String hostName = HostPort.stripBrackets(host);
+        boolean bracketed = !hostName.equals(host);
         if (hostName.isEmpty() || (!bracketed && hostName.indexOf(':') >= 0) || !isPort(address.substring(colon + 1))) {
             throw new MalformedException("address '" + address + "' in a hello; expected host:port or [IPv6]:port");
         }

@@ -63,12 +63,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         this.sessions = source.sessions().iterator();
     }
 
-    /// Creates an encoder for a complete file: header, checksums, digest and last zxid.
-    public static SnapshotEncoder forFile(SnapshotSource source) {
-        return forFile(source, Sections.ALL);
-    }
-
-    /// Creates an encoder for a file with only the given optional sections.
+    /// Creates an encoder for a file: header, znodes, checksums, and the given optional sections.
     public static SnapshotEncoder forFile(SnapshotSource source, Sections sections) {
         return new SnapshotEncoder(source, true, sections);
     }

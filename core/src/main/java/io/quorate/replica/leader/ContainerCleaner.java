@@ -1,5 +1,6 @@
 package io.quorate.replica.leader;
 
+import io.quorate.operation.DeleteContainer;
 import io.quorate.replica.CleanerSettings;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
@@ -78,18 +79,9 @@ final class ContainerCleaner {
         }
     }
 
-    /// A container that never had children is kept, unless `maxNeverUsedMillis` is set. A znode's age is the time
-    /// since its mtime, by the leader's wall clock.
+    /// By the leader's wall clock.
     private boolean isDeletable(Znode znode) {
-        if (znode.childCount() > 0) {
-            return false;
-        }
         long ageMillis = clock.wallMillis() - znode.storedStat().mtime();
-        if (znode.isTtl()) {
-            return znode.ttlMillis() > 0 && ageMillis > znode.ttlMillis();
-        }
-        long maxUnusedMillis = settings.maxNeverUsedMillis();
-        return znode.isContainer()
-                && (znode.storedStat().cversion() > 0 || (maxUnusedMillis > 0 && ageMillis > maxUnusedMillis));
+        return ageMillis > DeleteContainer.maxAgeMillis(znode, settings.maxNeverUsedMillis());
     }
 }

@@ -121,7 +121,9 @@ public final class ServerLine {
 
     private int port(String text) throws MalformedConfigException {
         int port = HostPort.parsePort(text.trim());
-if (port > 0) { return port; }
+        if (port > 0) {
+            return port;
+        }
         throw new MalformedConfigException(
                 key + "=" + value + " is not valid: expected a port from 1 to 65535 instead of '" + text + "'");
     }

@@ -15,6 +15,7 @@ import io.quorate.protocol.Bytes;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.txn.TxnDigest;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +52,7 @@ class SnapshotCodecTest {
     @Test
     void aFileRoundTrips() {
         InMemorySnapshot snapshot = sample(2000);
-        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
+        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot, Sections.ALL));
 
         assertThat(decoder.feed(bytes, 0, bytes.length)).isEqualTo(bytes.length);
 
@@ -63,7 +64,7 @@ class SnapshotCodecTest {
     @Test
     void inputMayBeSplitAnywhere() {
         InMemorySnapshot snapshot = sample(300);
-        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
+        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot, Sections.ALL));
         Random random = new Random(7);
         for (int round = 0; round < 200; round++) {
             int maxChunk = 1 + random.nextInt(round < 100 ? 7 : 5000);
@@ -105,7 +106,7 @@ class SnapshotCodecTest {
     @Test
     void filesOfOlderReleasesEndEarlier() {
         InMemorySnapshot snapshot = sample(3);
-        byte[] whole = encoded(SnapshotEncoder.forFile(snapshot));
+        byte[] whole = encoded(SnapshotEncoder.forFile(snapshot, Sections.ALL));
         byte[] before39 = Arrays.copyOf(whole, whole.length - LAST_ZXID_SECTION - ONE_SEAL);
         byte[] before36 = Arrays.copyOf(before39, before39.length - DIGEST_SECTION - ONE_SEAL);
 
@@ -125,7 +126,7 @@ class SnapshotCodecTest {
     /// settings.
     @Test
     void theDigestMayBeMissingBeforeTheLastZxid() {
-        byte[] whole = encoded(SnapshotEncoder.forFile(sample(3)));
+        byte[] whole = encoded(SnapshotEncoder.forFile(sample(3), Sections.ALL));
         int trailer = DIGEST_SECTION + ONE_SEAL + LAST_ZXID_SECTION + ONE_SEAL;
         byte[] bytes = appendSection(Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007"));
 
@@ -138,7 +139,7 @@ class SnapshotCodecTest {
 
     @Test
     void aVersion1DigestIsSkipped() {
-        byte[] whole = encoded(SnapshotEncoder.forFile(sample(3)));
+        byte[] whole = encoded(SnapshotEncoder.forFile(sample(3), Sections.ALL));
         int trailer = DIGEST_SECTION + ONE_SEAL + LAST_ZXID_SECTION + ONE_SEAL;
         byte[] bytes = appendSection(
                 Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007 00000001 00000002 6162"));
@@ -156,7 +157,7 @@ class SnapshotCodecTest {
     void aDigestWithZxidZeroIsIgnored() {
         InMemorySnapshot snapshot = sample(0);
         snapshot.zxid = Zxid.ZERO;
-        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
+        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot, Sections.ALL));
 
         decoder.feed(bytes, 0, bytes.length);
 
@@ -166,7 +167,7 @@ class SnapshotCodecTest {
 
     @Test
     void aTruncatedFileIsIncomplete() {
-        byte[] bytes = encoded(SnapshotEncoder.forFile(sample(3)));
+        byte[] bytes = encoded(SnapshotEncoder.forFile(sample(3), Sections.ALL));
         int lastZxid = bytes.length - LAST_ZXID_SECTION - ONE_SEAL;
         int digest = lastZxid - DIGEST_SECTION - ONE_SEAL;
         for (int length = 0; length < bytes.length; length++) {
@@ -179,7 +180,7 @@ class SnapshotCodecTest {
 
     @Test
     void everyFlippedBitIsDetected() {
-        byte[] bytes = encoded(SnapshotEncoder.forFile(sample(3)));
+        byte[] bytes = encoded(SnapshotEncoder.forFile(sample(3), Sections.ALL));
         // The checksums also cover the version and database fields of the header.
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             byte[] damaged = bytes.clone();
@@ -225,7 +226,7 @@ class SnapshotCodecTest {
 
     @Test
     void chunksAreNeitherSmallNorHuge() {
-        SnapshotEncoder encoder = SnapshotEncoder.forFile(sample(5000));
+        SnapshotEncoder encoder = SnapshotEncoder.forFile(sample(5000), Sections.ALL);
         while (encoder.hasNext()) {
             byte[] chunk = encoder.next();
             assertThat(chunk.length).isLessThan(68 * 1024);

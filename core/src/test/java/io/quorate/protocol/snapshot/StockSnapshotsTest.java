@@ -10,6 +10,7 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.ZooKeeperJute;
+import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.txn.TxnDigest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -77,7 +78,7 @@ class StockSnapshotsTest {
         // The zxid in the name is lower than the digest's, so that ZooKeeper keeps the digest for a later
         // check.
         Path file = directory.resolve("snapshot.100000008");
-        Files.write(file, InMemorySnapshot.encoded(SnapshotEncoder.forFile(snapshot)));
+        Files.write(file, InMemorySnapshot.encoded(SnapshotEncoder.forFile(snapshot, Sections.ALL)));
         DataTree tree = new DataTree();
         Map<Long, Integer> sessions = new HashMap<>();
 

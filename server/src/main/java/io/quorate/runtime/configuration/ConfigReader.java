@@ -1,7 +1,7 @@
 package io.quorate.runtime.configuration;
 
-import io.quorate.model.HostPort;
 import io.quorate.auth.AuthSettings;
+import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.ServiceSettings;

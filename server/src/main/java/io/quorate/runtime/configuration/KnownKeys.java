@@ -2,7 +2,6 @@ package io.quorate.runtime.configuration;
 
 import io.quorate.model.NearestName;
 import io.quorate.zab.quorum.ConfigLines;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,5 +195,4 @@ final class KnownKeys {
         }
         return nearest;
     }
-
 }

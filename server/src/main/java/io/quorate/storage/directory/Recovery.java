@@ -201,18 +201,13 @@ final class Recovery<T extends SnapshotSource> {
     /// Compares the tree with the digest that the leader stored in the last txn. A mismatch is only a warning,
     /// because ZooKeeper servers may have diverged long ago.
     private void compareDigests(T state, List<LoggedTxn> recent) {
-        if (recent.isEmpty()) {
-            return;
-        }
-        LoggedTxn last = recent.getLast();
-        TxnDigest expected = last.digest();
-        TxnDigest found = state.digest();
-        if (expected != null && expected.version() == found.version() && !expected.equals(found)) {
+        TxnDigest expected = recent.isEmpty() ? null : recent.getLast().digest();
+        if (expected != null && expected.contradicts(state.digest())) {
             LOG.warn(
                     "The tree after {} has the digest {}, expected {} as on the leader: this server's state differs"
                             + " from that of its peers",
-                    last.zxid(),
-                    Long.toHexString(found.treeDigest()),
+                    recent.getLast().zxid(),
+                    Long.toHexString(state.digest().treeDigest()),
                     Long.toHexString(expected.treeDigest()));
         }
     }

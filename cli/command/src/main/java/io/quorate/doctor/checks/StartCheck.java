@@ -2,7 +2,6 @@ package io.quorate.doctor.checks;
 
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
-import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.Startup;
@@ -77,16 +76,12 @@ public final class StartCheck {
     }
 
     private static void compareDigests(RecoveredState<Tree> loaded, Findings.Place files) {
-        if (loaded.recent().isEmpty()) {
-            return;
-        }
-        LoggedTxn last = loaded.recent().getLast();
-        TxnDigest expected = last.digest();
-        TxnDigest found = loaded.state().digest();
-        if (expected != null && expected.version() == found.version() && !expected.equals(found)) {
+        TxnDigest expected =
+                loaded.recent().isEmpty() ? null : loaded.recent().getLast().digest();
+        if (expected != null && expected.contradicts(loaded.state().digest())) {
             files.error(
-                    "The tree of this server after " + last.zxid() + " is not the one its leader had: their digests"
-                            + " differ.",
+                    "The tree of this server after " + loaded.lastLogged()
+                            + " is not the one its leader had: their digests" + " differ.",
                     "While other servers serve, " + DataFiles.START_EMPTY
                             + ": it gets the tree from them. Look first who is right: compare what each shows.");
         }

@@ -2,11 +2,11 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
+import io.quorate.model.NearestName;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.LineSplitter;
-import io.quorate.model.NearestName;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.quorate.shell.session;
 
-import io.quorate.model.NearestName;
 import io.quorate.command.CommandException;
+import io.quorate.model.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -42,7 +42,6 @@ record EnsembleOptions(
     /// Larger ensembles would work, but are not used in practice.
     private static final int MAX_SERVERS = 7;
 
-
     /// Parses the options by hand: loading a library would take longer than starting the servers.
     ///
     /// @throws IllegalArgumentException with a message for the user

@@ -2,6 +2,7 @@ package io.quorate.test.server;
 
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.operation.DeleteContainer;
 import io.quorate.replica.CleanerSettings;
 import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
@@ -122,14 +123,8 @@ record FastForward(List<InProcessServer> servers, Timeline timeline) {
     }
 
     private long millisUntilDeletion(Znode znode, CleanerSettings cleaner) {
-        if (znode.childCount() > 0) {
-            return Long.MAX_VALUE;
-        }
-        if (znode.isContainer() && znode.storedStat().cversion() > 0) {
-            return 0;
-        }
-        long maxAgeMillis = znode.isTtl() ? znode.ttlMillis() : cleaner.maxNeverUsedMillis();
+        long maxAgeMillis = DeleteContainer.maxAgeMillis(znode, cleaner.maxNeverUsedMillis());
         long ageMillis = Math.max(0, timeline.wallMillis() - znode.storedStat().mtime());
-        return maxAgeMillis > 0 ? Math.max(0, maxAgeMillis - ageMillis) : Long.MAX_VALUE;
+        return maxAgeMillis == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(maxAgeMillis, ageMillis) - ageMillis;
     }
 }

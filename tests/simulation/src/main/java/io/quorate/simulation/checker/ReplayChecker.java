@@ -5,6 +5,7 @@ import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
@@ -121,7 +122,7 @@ final class ReplayChecker implements SimulationListener {
     private static Tree copy(SnapshotSource source) {
         TreeBuilder builder = new TreeBuilder();
         SnapshotDecoder decoder = SnapshotDecoder.forFile(builder, JuteReader.MAX_BUFFER_BYTES);
-        SnapshotEncoder encoder = SnapshotEncoder.forFile(source);
+        SnapshotEncoder encoder = SnapshotEncoder.forFile(source, Sections.ALL);
         try {
             while (encoder.hasNext()) {
                 byte[] chunk = encoder.next();

@@ -6,6 +6,7 @@ import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.snapshot.ZnodeImage;
@@ -87,7 +88,8 @@ final class SnapshotTargets {
 
     /// A snapshot of `tree` must give the same tree.
     static void checkWritten(Tree tree) {
-        Tree again = treeOf(encoded(SnapshotEncoder.forFile(tree)), SnapshotDecoder::forFile, tree.zxid());
+        Tree again =
+                treeOf(encoded(SnapshotEncoder.forFile(tree, Sections.ALL)), SnapshotDecoder::forFile, tree.zxid());
         if (!tree.contentEquals(again)) {
             throw new AssertionError("wrote " + tree + ", and then read " + again);
         }

@@ -13,11 +13,5 @@ public enum DiskOperation {
     SYNC,
     RENAME,
     DELETE,
-    SYNC_DIRECTORY;
-
-    /// Whether the operation accesses the content of a file, not a directory. The storage thread and the
-    /// snapshot thread may interleave at these operations; directory changes are mutually exclusive.
-    public boolean accessesContent() {
-        return this == READ || this == CREATE || this == WRITE || this == RESIZE || this == SYNC;
-    }
+    SYNC_DIRECTORY
 }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,10 @@ import org.jspecify.annotations.Nullable;
 /// interleaved with further commands, and purges. After each process ends, recovery is checked against the
 /// {@link DurabilityModel}. At random points, so is recovery from a power loss at that moment.
 final class RandomWorkload {
+    /// The storage thread and the snapshot thread may interleave at these; directory changes are mutually exclusive.
+    private static final Set<DiskOperation> ON_CONTENT = EnumSet.of(
+            DiskOperation.READ, DiskOperation.CREATE, DiskOperation.WRITE, DiskOperation.RESIZE, DiskOperation.SYNC);
+
     private static final Path DATA = Path.of("/data");
     private static final Path LOGS = Path.of("/logs");
 
@@ -253,7 +258,7 @@ final class RandomWorkload {
             return;
         }
         disk.interruptedBy((operation, _) -> {
-            if (operation.accessesContent() && random.nextInt(oneIn) == 0) {
+            if (ON_CONTENT.contains(operation) && random.nextInt(oneIn) == 0) {
                 counters.interruptions++;
                 executeRandomCommands();
             }

@@ -1,5 +1,6 @@
 package io.quorate.model;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -35,21 +36,21 @@ public final class NearestName {
 
     /// How many letters must be inserted, deleted, replaced or swapped with their neighbour.
     public static int distance(String a, String b) {
-        int[][] distances = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                if (i == 0 || j == 0) {
-                    distances[i][j] = i + j;
-                    continue;
-                }
+        // A row of the table depends only on the two before it.
+        int[][] rows = new int[3][b.length() + 1];
+        Arrays.setAll(rows[0], j -> j);
+        for (int i = 1; i <= a.length(); i++) {
+            int[] row = rows[i % 3];
+            int[] above = rows[(i - 1) % 3];
+            row[0] = i;
+            for (int j = 1; j <= b.length(); j++) {
                 int replaced = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-                int least = Math.min(
-                        distances[i - 1][j - 1] + replaced, Math.min(distances[i - 1][j], distances[i][j - 1]) + 1);
+                int least = Math.min(above[j - 1] + replaced, Math.min(above[j], row[j - 1]) + 1);
                 boolean swapped =
                         i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-                distances[i][j] = swapped ? Math.min(least, distances[i - 2][j - 2] + 1) : least;
+                row[j] = swapped ? Math.min(least, rows[(i - 2) % 3][j - 2] + 1) : least;
             }
         }
-        return distances[a.length()][b.length()];
+        return rows[a.length() % 3][b.length()];
     }
 }

@@ -187,6 +187,9 @@ final class KnownKeys {
         String nearest = null;
         int best = Math.max(1, unknown.length() / 5) + 1;
         for (String key : KEYS.keySet()) {
+            if (Math.abs(key.length() - unknown.length()) >= best) {
+                continue;
+            }
             int editDistance = key.equalsIgnoreCase(unknown) ? 0 : NearestName.distance(key, unknown);
             if (editDistance < best) {
                 best = editDistance;

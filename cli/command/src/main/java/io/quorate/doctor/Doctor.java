@@ -29,6 +29,7 @@ import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.OversizedRecord;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogSummary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,7 +97,9 @@ record Doctor(Findings findings, List<String> summary) {
                 summary.add(data + ": no data yet");
                 return;
             }
-            int longest = longestRecord(configured, inUse);
+            int longest = inUse
+                    ? Math.max(configured.maxRecordBytes(), LogReader.TOOL_MAX_RECORD_BYTES)
+                    : longestRecord(configured);
             DataFiles folder = DataFiles.read(data, log, longest, inUse);
             new SnapshotCheck(configured, folder, findings).check();
             new LogFileCheck(folder, findings).check();
@@ -113,21 +116,19 @@ record Doctor(Findings findings, List<String> summary) {
 
     /// The size of the longest record, so that one that is only longer than `jute.maxbuffer` is not reported as
     /// damaged.
-    private int longestRecord(ConfiguredServer configured, boolean inUse) throws IOException {
+    private int longestRecord(ConfiguredServer configured) throws IOException {
         int limit = configured.maxRecordBytes();
         List<Path> folders = configured.folders();
         OversizedRecord oversize = OversizedRecord.in(new RealDisk(), folders.getFirst(), folders.getLast(), limit);
         if (oversize == null) {
             return limit;
         }
-        if (!inUse) {
-            findings.error(
-                    oversize.file(),
-                    "It holds " + oversize.bytes() + " bytes in one piece, and a server reads at most " + limit
-                            + " with this jute.maxbuffer. Nothing is damaged, but a server would not start.",
-                    "Set -Djute.maxbuffer=" + oversize.suggestedMaxBuffer()
-                            + " in SERVER_JVMFLAGS on every server, or the value that it was written with.");
-        }
+        findings.error(
+                oversize.file(),
+                "It holds " + oversize.bytes() + " bytes in one piece, and a server reads at most " + limit
+                        + " with this jute.maxbuffer. Nothing is damaged, but a server would not start.",
+                "Set -Djute.maxbuffer=" + oversize.suggestedMaxBuffer()
+                        + " in SERVER_JVMFLAGS on every server, or the value that it was written with.");
         return (int) oversize.bytes();
     }
 

@@ -20,6 +20,7 @@ import io.quorate.storage.directory.StorageSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -231,7 +232,11 @@ public final class RecoverCommand extends Subcommand {
         for (Path directory :
                 List.of(config.directories().snapshots(), config.directories().logs())) {
             for (Path made : LocalFiles.list(directory)) {
-                LocalFiles.passToOwnerOfDirectory(made);
+                try {
+                    LocalFiles.passToOwnerOfDirectory(made);
+                } catch (NoSuchFileException ignored) {
+                    // A running server has renamed or purged it.
+                }
             }
         }
     }

@@ -3,6 +3,8 @@ package io.quorate.doctor;
 import static io.quorate.doctor.ServerFiles.like;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
+import io.quorate.command.VanishingFiles;
 import io.quorate.doctor.findings.Repair;
 import io.quorate.installation.ConfiguredServer;
 import java.io.IOException;
@@ -40,6 +42,19 @@ final class DataFindingsTest {
     void aHealthyDirectoryHasNothingWrong() throws Exception {
         server.txns(1, 1, 20).snapshot().txns(2, 1, 5);
         found().isEmpty();
+    }
+
+    @Test
+    void filesThatARunningServerPurgesMeanwhileAreNoFinding() throws Exception {
+        server.txns(1, 1, 5).snapshot().txns(1, 6, 10).snapshot().txns(1, 11, 15);
+        try (var _ = server.open()) {
+            VanishingFiles.during(
+                    List.of(server.file("log.100000001"), server.file("snapshot.100000005")),
+                    temporary.resolve("aside"),
+                    () -> assertThat(CommandRun.of(new DoctorCommand(), "--data", server.data)
+                                    .succeeded())
+                            .contains("a server of Quorate is at work"));
+        }
     }
 
     @Test

@@ -46,7 +46,8 @@ final class ServerFiles {
         this.files = data.resolve("version-2");
     }
 
-    private DataDirectory open() {
+    /// Locks the directory, as a running server does.
+    DataDirectory open() {
         return DataDirectory.open(new RealDisk(), data, data, SETTINGS);
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
+import io.quorate.command.VanishingFiles;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Rejoin;
 import java.nio.file.Files;
@@ -98,7 +99,10 @@ final class RecoverCommandTest {
         servers = new ThreeServers(directory, "group.1=1:2:3\n").start();
         Path config = servers.config(SURVIVOR);
         Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
-        assertThat(recover().refused()).contains("The server must be stopped");
+        VanishingFiles.during(
+                List.of(Files.createFile(servers.log(SURVIVOR).resolve("version-2/unfinished-test"))),
+                directory.resolve("aside"),
+                () -> assertThat(recover().refused()).contains("The server must be stopped"));
         writeWithAndWithoutSurvivor();
         servers.stop();
         servers.launch(2);

@@ -29,6 +29,7 @@ import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,11 @@ public record Inspection(Disk disk, int maxRecordBytes) {
     public List<LogSummary> logs(Path directory) throws IOException {
         List<LogSummary> summaries = new ArrayList<>();
         for (LogFile file : LogFile.in(disk, directory)) {
-            summaries.add(summary(file));
+            try {
+                summaries.add(summary(file));
+            } catch (NoSuchFileException ignored) {
+                // Purged since it was listed.
+            }
         }
         return summaries;
     }
@@ -126,7 +131,11 @@ public record Inspection(Disk disk, int maxRecordBytes) {
     public List<SnapshotSummary> snapshots(Path directory) throws IOException {
         List<SnapshotSummary> summaries = new ArrayList<>();
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
-            summaries.add(summary(file));
+            try {
+                summaries.add(summary(file));
+            } catch (NoSuchFileException ignored) {
+                // Purged since it was listed.
+            }
         }
         return summaries;
     }
@@ -153,6 +162,8 @@ public record Inspection(Disk disk, int maxRecordBytes) {
         if (finished) {
             try {
                 file.read(disk, maxRecordBytes, sink);
+            } catch (NoSuchFileException purged) {
+                throw purged;
             } catch (MalformedException | IOException failure) {
                 problem = Optional.of(String.valueOf(failure.getMessage()));
             }

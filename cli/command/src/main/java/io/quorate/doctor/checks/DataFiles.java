@@ -36,12 +36,15 @@ public record DataFiles(
         Path snapshotFolder = data.resolve(ConfiguredServer.VERSION_DIRECTORY);
         Path logFolder = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
         Inspection inspection = new Inspection(new RealDisk(), maxRecordBytes);
+        // Before the logs, which would not reach a snapshot that a running server takes meanwhile.
+        List<SnapshotSummary> snapshots =
+                Files.isDirectory(snapshotFolder) ? inspection.snapshots(snapshotFolder) : List.of();
         return new DataFiles(
                 snapshotFolder,
                 logFolder,
                 inUse,
                 Files.isDirectory(logFolder) ? inspection.logs(logFolder) : List.of(),
-                Files.isDirectory(snapshotFolder) ? inspection.snapshots(snapshotFolder) : List.of(),
+                snapshots,
                 inspection.acceptedEpoch(snapshotFolder),
                 inspection.currentEpoch(snapshotFolder));
     }

@@ -79,7 +79,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                 LocalFiles.list(folder).stream().filter(Files::isRegularFile).toList();
         files.forEach(this::ownerAccess);
         List<Path> foreign = files.stream()
-                .filter(file -> !FileOwners.owner(file).equals(owner))
+                .filter(file -> !List.of(owner, "").contains(FileOwners.owner(file)))
                 .toList();
         if (!foreign.isEmpty()) {
             String more = foreign.size() == 1 ? "" : " and " + (foreign.size() - 1) + " more";

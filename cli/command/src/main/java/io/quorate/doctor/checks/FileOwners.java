@@ -10,7 +10,7 @@ import java.util.Set;
 final class FileOwners {
     private FileOwners() {}
 
-    /// The name of the owner; empty if the system has none.
+    /// The name of the owner; empty if the system has none, or the file is gone.
     static String owner(Path path) {
         try {
             return Files.getOwner(path).getName();

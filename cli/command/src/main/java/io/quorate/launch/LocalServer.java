@@ -11,10 +11,10 @@ import io.quorate.model.ServerId;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -91,13 +91,9 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
     /// Read from the server's files, as the reply to `srvr` does not contain it.
     private OptionalLong currentEpoch() {
         try {
-            String text = Files.readString(
-                    data().resolve(ConfiguredServer.VERSION_DIRECTORY).resolve("currentEpoch"));
-            // A checksum may follow in a second line.
-            return OptionalLong.of(
-                    Long.parseLong(text.lines().findFirst().orElse("").strip()));
-        } catch (IOException | NumberFormatException e) {
-            // A standalone server may have no such file, and a file that is being replaced is complete next time.
+            Path files = data().resolve(ConfiguredServer.VERSION_DIRECTORY);
+            return Inspection.local().currentEpoch(files).number();
+        } catch (IOException e) {
             return OptionalLong.empty();
         }
     }

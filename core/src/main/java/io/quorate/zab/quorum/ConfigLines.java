@@ -106,6 +106,10 @@ public final class ConfigLines {
     }
 
     private static long number(String key, String text, String expected) throws MalformedConfigException {
+        return nonNegative(text, key + " says '" + text + "', expected " + expected);
+    }
+
+    static long nonNegative(String text, String otherwise) throws MalformedConfigException {
         try {
             long number = Long.parseLong(text);
             if (number >= 0) {
@@ -114,7 +118,7 @@ public final class ConfigLines {
         } catch (NumberFormatException e) {
             // Reported below, like a negative number.
         }
-        throw new MalformedConfigException(key + " says '" + text + "', expected " + expected);
+        throw new MalformedConfigException(otherwise);
     }
 
     /// @param text hexadecimal, without a prefix

@@ -82,16 +82,9 @@ public final class ServerLine {
 
     private ServerId id() throws MalformedConfigException {
         String text = key.substring(key.indexOf('.') + 1);
-        try {
-            long id = Long.parseLong(text);
-            if (id >= 0) {
-                return new ServerId(id);
-            }
-        } catch (NumberFormatException e) {
-            // Reported below, like a negative id.
-        }
-        throw new MalformedConfigException(key + " does not name a server: expected server.<id> with the number in the"
-                + " server's myid file, 1 to 255");
+        String problem = key + " does not name a server: expected server.<id> with the number in the"
+                + " server's myid file, 1 to 255";
+        return new ServerId(ConfigLines.nonNegative(text, problem));
     }
 
     public static Member.Role role(String text) throws MalformedConfigException {

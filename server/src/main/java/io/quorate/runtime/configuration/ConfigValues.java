@@ -240,7 +240,7 @@ final class ConfigValues {
     }
 
     /// Parses a decimal or hexadecimal number. Returns null if it is malformed or out of range.
-    private static @Nullable Long inRange(String value, long atLeast, long atMost) {
+    static @Nullable Long inRange(String value, long atLeast, long atMost) {
         try {
             long number =
                     value.startsWith("0x") ? Long.parseLong(value.substring(2), HEXADECIMAL) : Long.parseLong(value);

@@ -100,9 +100,9 @@ record PrefixedKeys(Map<String, String> file, Properties system) {
                         : isOn(ENFORCED) || isOn(HARDENED);
             case "sasl.serverconfig" -> requires("sasl");
             case "metricsProvider.httpHost" -> !WILDCARD.matcher(value).matches();
-            case "maxCnxns" -> number(value) > 0;
+            case "maxCnxns" -> exceeds(value, 0);
             case "admin.rateLimiterIntervalInMS" ->
-                number(value) > SnapshotCommands.USUAL.interval().toMillis();
+                exceeds(value, SnapshotCommands.USUAL.interval().toMillis());
             default -> false;
         };
     }
@@ -171,12 +171,7 @@ record PrefixedKeys(Map<String, String> file, Properties system) {
         return value.isEmpty() ? null : value;
     }
 
-    /// 0 if it is not a number.
-    private static long number(String value) {
-        try {
-            return value.startsWith("0x") ? Long.decode(value) : Long.parseLong(value);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
+    private static boolean exceeds(String value, long limit) {
+        return ConfigValues.inRange(value, limit + 1, Long.MAX_VALUE) != null;
     }
 }

@@ -57,12 +57,7 @@ final class CreateModes {
     }
 
     private static long plainMillis(String text) {
-        long millis;
-        try {
-            millis = Long.parseLong(text);
-        } catch (NumberFormatException ignored) {
-            throw new CommandException("-t argument must be a long value");
-        }
+        long millis = Arguments.parse(text, Long::valueOf, "-t argument must be a long value");
         if (millis < 1 || millis > Txn.MAX_TTL_MILLIS) {
             throw new CommandException("ttl must be positive and cannot be larger than: " + Txn.MAX_TTL_MILLIS);
         }

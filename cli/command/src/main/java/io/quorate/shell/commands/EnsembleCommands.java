@@ -126,11 +126,10 @@ public final class EnsembleCommands {
         if (version == null) {
             return Client.ANY_VERSION;
         }
-        try {
-            return Long.parseUnsignedLong(version, 16);
-        } catch (NumberFormatException ignored) {
-            throw new CommandException("-v argument must be a hexadecimal number: " + version);
-        }
+        return Arguments.parse(
+                version,
+                hex -> Long.parseUnsignedLong(hex, 16),
+                "-v argument must be a hexadecimal number: " + version);
     }
 
     private static String read(String file) {

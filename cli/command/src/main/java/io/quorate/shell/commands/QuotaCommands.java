@@ -42,12 +42,8 @@ final class QuotaCommands {
         if (flag.isEmpty()) {
             throw arguments.wrong("Missing required option: one of -n, -b, -N, -B");
         }
-        long value;
-        try {
-            value = Long.parseLong(String.valueOf(arguments.value(flag)));
-        } catch (NumberFormatException ignored) {
-            throw new CommandException("-" + flag + " argument must be a number: " + arguments.value(flag));
-        }
+        String text = String.valueOf(arguments.value(flag));
+        long value = Arguments.parse(text, Long::valueOf, "-" + flag + " argument must be a number: " + text);
         String path = arguments.path(0);
         if (ZnodePaths.isWithin(path, Quota.ROOT)) {
             throw new CommandException("cannot set a quota under the path: " + Quota.ROOT);

@@ -56,7 +56,7 @@ final class RemoveCommands {
         String size = arguments.value("b");
         return size == null || shell.isZkCli()
                 ? arguments.number("b", MultiPipeline.DEFAULT_OPERATIONS)
-                : Arguments.parseNumber(size, "-b is \"" + size + "\"; expected a number of znodes");
+                : Arguments.parse(size, Integer::valueOf, "-b is \"" + size + "\"; expected a number of znodes");
     }
 
     private static void remove(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -65,7 +65,8 @@ public final class SessionCommands {
     }
 
     private static void redo(Arguments arguments, ShellSession shell) throws InterruptedException {
-        String line = shell.history().redo(Arguments.parseNumber(arguments.word(0), "Command index out of range"));
+        String line = shell.history()
+                .redo(Arguments.parse(arguments.word(0), Integer::valueOf, "Command index out of range"));
         Commands.perform(LineSplitter.split(line, shell.style()), shell);
     }
 

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The words after the name of a command. Flags can be anywhere before a word `--`.
@@ -74,12 +75,12 @@ public final class Arguments {
     /// The value of a flag as a number.
     public int number(String flag, int absent) {
         String text = flags.get(flag);
-        return text == null ? absent : parseNumber(text, "-" + flag + " argument must be an int value");
+        return text == null ? absent : parse(text, Integer::valueOf, "-" + flag + " argument must be an int value");
     }
 
-    public static int parseNumber(String text, String otherwise) {
+    public static <N> N parse(String text, Function<String, N> parser, String otherwise) {
         try {
-            return Integer.parseInt(text);
+            return parser.apply(text);
         } catch (NumberFormatException ignored) {
             throw new CommandException(otherwise);
         }

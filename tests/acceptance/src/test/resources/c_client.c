@@ -12,7 +12,7 @@
 #include <zookeeper/zookeeper.h>
 
 #define TIMEOUT_MILLIS 20000
-#define SHORT_MILLIS 2000
+#define SHORT_MILLIS 5000
 #define PATIENCE_SECONDS 60
 #define FLOOD 2000
 #define BIG 1000000

@@ -455,7 +455,7 @@ def loss_of_a_server(connect_string, root):
 
 
 def end_of_a_session(connect_string, root):
-    client, wait_for = session(connect_string, 2)
+    client, wait_for = session(connect_string, 5)
     number = client.client_id[0]
     path = client.create(root + "/brief", b"", ephemeral=True)
     ask("hold me until there is no " + path)

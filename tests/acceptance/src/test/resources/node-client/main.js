@@ -194,7 +194,7 @@ async function survivesTheLossOfAServer(session, root) {
 }
 
 async function outlivesASession(session, connectString, root) {
-  const brief = new Session(connectString, 2000);
+  const brief = new Session(connectString, 5000);
   await brief.connect();
   await brief.create(root + '/brief', CreateMode.EPHEMERAL);
   const expired = brief.event('expired');

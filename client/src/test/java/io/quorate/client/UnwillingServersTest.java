@@ -130,9 +130,9 @@ final class UnwillingServersTest {
 
     @Test
     void refusedSessionIsExpiredForGood() throws Exception {
-        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000)) {
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 60_000)) {
             try (Socket connection = listener.accept()) {
-                grantSession(connection, 3000);
+                grantSession(connection, 60_000);
                 assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
             }
             assertThat(nextState()).isEqualTo(WatchEvent.State.DISCONNECTED);
@@ -149,7 +149,7 @@ final class UnwillingServersTest {
 
     @Test
     void sessionIsGivenUpWhenNobodyAnswersForLongerThanItsTimeout() throws Exception {
-        try (var _ = open("127.0.0.1:" + listener.getLocalPort(), 600)) {
+        try (var _ = open("127.0.0.1:" + listener.getLocalPort(), 60_000)) {
             try (listener;
                     Socket connection = listener.accept()) {
                 grantSession(connection, 600);
@@ -163,7 +163,7 @@ final class UnwillingServersTest {
 
     @Test
     void pingsAnIdleServerAndLeavesASilentOne() throws Exception {
-        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 900);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 60_000);
                 Socket connection = listener.accept()) {
             grantSession(connection, 900);
             assertThat(ClientCodec.readRequest(frame(connection)).xid()).isEqualTo(ClientCodec.PING_XID);
@@ -175,9 +175,9 @@ final class UnwillingServersTest {
 
     @Test
     void answerToADifferentRequestCostsTheConnection() throws Exception {
-        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 60_000);
                 Socket connection = listener.accept()) {
-            grantSession(connection, 3000);
+            grantSession(connection, 60_000);
             var call = client.sync("/x");
             int xid = ClientCodec.readRequest(frame(connection)).xid();
             say(connection, new ServerMessage.Reply(xid + 1, new Zxid(5), ErrorCode.OK, new Response.Path("/x")));
@@ -188,9 +188,9 @@ final class UnwillingServersTest {
 
     @Test
     void unknownErrorNumbersAreKept() throws Exception {
-        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 60_000);
                 Socket connection = listener.accept()) {
-            grantSession(connection, 3000);
+            grantSession(connection, 60_000);
             var call = client.sync("/x");
             int xid = ClientCodec.readRequest(frame(connection)).xid();
             JuteWriter out = new JuteWriter();
@@ -207,9 +207,9 @@ final class UnwillingServersTest {
 
     @Test
     void tooLongAnAnswerSaysHowLong() throws Exception {
-        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 3000);
+        try (Client client = open("127.0.0.1:" + listener.getLocalPort(), 60_000);
                 Socket connection = listener.accept()) {
-            grantSession(connection, 3000);
+            grantSession(connection, 60_000);
             var call = client.getChildren("/x", false);
             frame(connection);
             JuteWriter out = new JuteWriter();

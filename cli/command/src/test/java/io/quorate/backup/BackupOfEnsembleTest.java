@@ -249,7 +249,8 @@ final class BackupOfEnsembleTest {
             time = writeAndDeleteAll(MUCH);
             Zxid last = new Zxid(create("/last").getCzxid());
             Path target = directory.resolve("last");
-            while (Tool.restore(archive(), "--at", last, "--to", target).exitCode() != 0) {
+            while (!Files.isDirectory(archive().resolve("chapter-2"))
+                    || Tool.restore(archive(), "--at", last, "--to", target).exitCode() != 0) {
                 assertThat(follower.join(Duration.ofMillis(200))).isFalse();
             }
         } finally {

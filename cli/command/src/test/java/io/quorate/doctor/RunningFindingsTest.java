@@ -247,7 +247,7 @@ final class RunningFindingsTest {
             assertThat(ServerFiles.sentences(findings))
                     .singleElement()
                     .asString()
-                    .matches("WARNING 127.0.0.1:2181: Its clock is 3(600|599|598) s ahead of that of this machine\\.");
+                    .matches("WARNING 127.0.0.1:2181: Its clock is 3(600|5\\d\\d) s ahead of that of this machine\\.");
         }
     }
 

@@ -8,14 +8,17 @@ import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.client.Coordinator;
+import io.quorate.client.CreateMode;
 import io.quorate.client.Lease;
 import io.quorate.command.AtApacheServer;
 import io.quorate.command.CommandRun;
+import io.quorate.model.Acl;
 import io.quorate.runtime.QuorateMain;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,11 +121,16 @@ final class LockedCommandTest extends AtApacheServer {
     @Test
     @Execution(CONCURRENT)
     void givingUpNamesTheHolder() throws Exception {
-        try (Coordinator holder = connect()) {
-            holder.lock(PATH).as("host-1").acquire();
-            assertThat(lockInAProcess("true", "--wait", "1").waitFor()).isEqualTo(LockCommand.BUSY);
-            assertThat(messages()).contains("host-1 has /locks/report; waiting.");
+        // A holder without a lease, which could end while the process starts.
+        try (Client client = openClient()) {
+            for (String path : List.of("/locks", PATH, PATH + "/holder__lock__0000000000")) {
+                Client.await(client.create(
+                        path, "host-1".getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT, 0));
+            }
         }
+        int exitCode = lockInAProcess("true", "--wait", "1").waitFor();
+        assertThat(exitCode).as(messages()).isEqualTo(LockCommand.BUSY);
+        assertThat(messages()).contains("host-1 has /locks/report; waiting.");
     }
 
     @Test

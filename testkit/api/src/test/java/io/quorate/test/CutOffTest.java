@@ -20,8 +20,8 @@ final class CutOffTest {
     void aClientThatIsCutOffLosesItsLockAfterItsTimeout(Zk zk) throws Exception {
         try (var holder = new StockClient(zk.connectString());
                 var rival = new StockClient(zk.connectString())) {
-            holder.create("/lock", CreateMode.EPHEMERAL);
             zk.freeze();
+            holder.create("/lock", CreateMode.EPHEMERAL);
 
             zk.cutOff(holder.session());
 

@@ -17,7 +17,7 @@ public final class Agreement {
     public static TreeImage assertSameTrees(Ensemble ensemble) throws Exception {
         List<Member> members = ensemble.running();
         TreeImage first = TreeImage.through(members.getFirst());
-        for (Member member : members) {
+        for (Member member : members.subList(1, members.size())) {
             assertThat(first.differences(TreeImage.through(member)))
                     .as("%s / %s", members.getFirst(), member)
                     .isEmpty();

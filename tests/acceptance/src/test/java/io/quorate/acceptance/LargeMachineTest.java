@@ -9,7 +9,6 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +85,7 @@ final class LargeMachineTest extends OnTestbed {
             for (Path task : tasks.toList()) {
                 try {
                     names.add(Files.readString(task.resolve("comm")));
-                } catch (NoSuchFileException _) {
+                } catch (IOException _) {
                     // The thread has ended.
                 }
             }

@@ -182,7 +182,8 @@ final class TutorialTest extends OnTestbed {
         Outcome status = zkServer(2, "status");
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).endsWith("Error contacting service. It is probably not running.\n");
-        assertThat(Stream.of(awaitMode(1), awaitMode(3))).containsExactly("Mode: follower", "Mode: leader");
+        // Server 3 leads unless server 1 has flushed more.
+        assertThat(Stream.of(awaitMode(1), awaitMode(3))).containsExactlyInAnyOrder("Mode: follower", "Mode: leader");
         assertThat(lastLine(zkCli("get", "/goes-on").succeeded())).isEqualTo("1");
         String _ = zkCli("set", "/goes-on", "2").succeeded();
         startOne(2);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.Adler32;
 
 /// Reads and corrupts a server's data files. Corrupt them only while the server is stopped.
 ///
@@ -95,13 +96,23 @@ public record DataFiles(Path directory) {
         return places;
     }
 
-    /// The serialized txns of a log file, without an incomplete last record.
+    /// The serialized txns of a log file, up to the first incomplete record.
     public static List<byte[]> entries(Path log) {
         byte[] bytes = content(log);
         return records(log).stream()
-                .filter(place -> place.endOfRecord() < bytes.length && bytes[place.endOfRecord()] == 'B')
+                .takeWhile(place -> isComplete(bytes, place))
                 .map(place -> Arrays.copyOfRange(bytes, place.entry(), place.endOfRecord()))
                 .toList();
+    }
+
+    /// A read during a server's write can see the end of a record without its beginning.
+    private static boolean isComplete(byte[] bytes, LogRecord place) {
+        if (place.endOfRecord() >= bytes.length || bytes[place.endOfRecord()] != 'B') {
+            return false;
+        }
+        var checksum = new Adler32();
+        checksum.update(bytes, place.entry(), place.length());
+        return checksum.getValue() == ByteBuffer.wrap(bytes).getLong(place.offset());
     }
 
     public static byte[] content(Path file) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
@@ -49,12 +50,20 @@ final class ClientFeatures {
             new Feature("znodes with a TTL", ClientFeatures::expireTtls),
             new Feature("quotas, enforced", ClientFeatures::keepQuotas));
 
-    private static final int SHORT_MILLIS = 2_000;
+    private static final int SHORT_MILLIS = 5_000;
 
     private ClientFeatures() {}
 
     /// Two clients, on the same or different servers, and the parent znode for their test.
-    private record ClientPair(ZooKeeper writer, ZooKeeper reader, String root) {}
+    private record ClientPair(ZooKeeper writer, ZooKeeper reader, String root, boolean readsAtZooKeeperLeader) {
+        /// ZooKeeper's leader may answer a sync before it has applied what a follower has. A multi waits.
+        void sync() throws Exception {
+            reader.sync(root);
+            if (readsAtZooKeeperLeader) {
+                var _ = reader.multi(List.of(Op.check(root, -1)));
+            }
+        }
+    }
 
     /// Through each pair of servers one writes and another reads.
     static void exchange(Ensemble ensemble) throws Exception {
@@ -64,11 +73,15 @@ final class ClientFeatures {
     private static void eachPair(Ensemble ensemble, ThrowingConsumer<ClientPair> exchange) throws Exception {
         List<StockClient> writers = each(ensemble);
         List<StockClient> readers = each(ensemble);
+        Member leader = ensemble.leader();
+        StockClient atLeader = readers.get(ensemble.members().indexOf(leader));
         for (StockClient writer : writers) {
             for (StockClient reader : readers) {
                 String root = create(writer.zk(), "/pair-", CreateMode.PERSISTENT_SEQUENTIAL);
-                reader.zk().sync(root);
-                exchange.accept(new ClientPair(writer.zk(), reader.zk(), root));
+                var pair = new ClientPair(
+                        writer.zk(), reader.zk(), root, leader.flavor() != Flavor.QUORATE && reader.equals(atLeader));
+                pair.sync();
+                exchange.accept(pair);
             }
         }
         Parallel.forEach(writers, StockClient::close);
@@ -103,7 +116,7 @@ final class ClientFeatures {
         assertFails(Code.BADVERSION, () -> zk.multi(List.of(Op.setData(root, null, 1), Op.check(root, 7))));
         zk.delete(root + "/s-0000000000", 0);
         assertThat(zk.setACL(root + "/m", Ids.READ_ACL_UNSAFE, 0).getAversion()).isEqualTo(1);
-        pair.reader.sync(root);
+        pair.sync();
         assertThat(pair.reader.getChildren(root, false)).containsExactly("m");
         assertThat(pair.reader.getACL(root + "/m", null)).isEqualTo(Ids.READ_ACL_UNSAFE);
         assertThat(pair.reader.getData(root, false, null)).asString(UTF_8).isEqualTo("1");

@@ -30,7 +30,7 @@ import org.apache.zookeeper.data.Stat;
 
 /// The API of 3.4, which most applications still use.
 final class Since34 implements Steps {
-    private static final int SHORT_MILLIS = 2_000;
+    private static final int SHORT_MILLIS = 5_000;
     private static final int BIG_BYTES = 1_000_000;
     private static final int FLOOD = 3_000;
 

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// | under the next leader, if it has seen more, or cannot be told what it has missed | {@link #catchUp} |
 /// | under the same leader, if its earlier writes may still arrive there | {@link #canRejoin} |
 /// | if its session has ended, may have moved, or needs missing extensions | {@link #closeClientsThatCannotContinue} |
-/// | after 500 ms, if it is still connecting | {@link #takesHandshakes} |
+/// | at most 500 ms into the hold, if it is still connecting | {@link #takesHandshakes} |
 /// | when read-only mode starts, or this server leads with `leaderServes=no` | {@link #abandon} |
 /// | like any client, if its session stays unconfirmed for too long | {@link Confirmations} |
 ///
@@ -127,7 +127,7 @@ final class Hold {
         return context.disk().isStalled() || context.needsSnapshot() || !context.hasFullVote();
     }
 
-    /// A third of the session timeout must be left to reach another server.
+    /// Leaves a third of the session timeout to reach another server, except for a short minimum hold.
     private long heldUntilNanos(Client client, long sessionsRenewedNanos, Settings settings) {
         long thirdNanos = client.timeoutNanos() / 3;
         // An idle client may have used another third before the leader last heard of this server.

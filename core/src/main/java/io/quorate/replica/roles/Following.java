@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | when | decided by |
 /// | --- | --- |
-/// | the link closes; before LEADERINFO, after some redials | {@link FollowerPhase#onLinkLost} |
+/// | the link closes or cannot be opened; before LEADERINFO, after some redials | {@link FollowerPhase#onLinkLost} |
 /// | the link is idle for `initLimit`, or for `syncLimit` after UPTODATE | {@link LeaderLink#onTick} |
 /// | the elected server does not answer in time, has ended, or has a leader itself | {@link LeaderLink} |
 /// | the leader is silent for `leaderTimeoutMillis` or more, and for a voter, a quorum agrees | `LeaderSuspicion` |
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// | the log cannot or must not be truncated, or too many txns arrive meanwhile | `Truncating` |
 /// | a packet does not fit the phase, the log or the tree | `FollowerPhase`, `ReceivedProposals`, `DigestCheck` |
 /// | an observer's heap cannot hold the tree | `LoggingPhase`, `ReceivingHistory` |
-/// | its disk has stalled, or a deferred snapshot is due | {@link Replicating#onTick} |
+/// | its disk has stalled (observer: and is far behind), or a deferred snapshot is due | {@link Replicating#onTick} |
 /// | the leader hands over | {@link #advance} |
 /// | a reconfiguration changes its role, its leader or the leader's address | {@link LearnerRole} |
 /// | another server's report changes its right to vote | `Standing`, called by {@link Replica} |

@@ -88,7 +88,7 @@ public final class Looking implements Role {
         return looking;
     }
 
-    /// For a server that has lost its full right to vote. It withdraws its vote at once, even if its disk is busy.
+    /// For a server whose right to vote has changed. It withdraws its vote at once, even if its disk is busy.
     static Looking withoutVote(ServerContext context, RequestPipeline pipeline) {
         Looking looking = new Looking(context, pipeline);
         looking.lookForLeader();

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// #voteIfNoBetterHistoryCanCome} |
 ///
 /// An empty or older directory keeps the right if the operator has declared it new, or if another voter is in every
-/// quorum.
+/// quorum, unless it has missed a recovery.
 ///
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.

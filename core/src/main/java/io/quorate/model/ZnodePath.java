@@ -13,6 +13,9 @@ public final class ZnodePath {
     /// connected. No other request shows that, and ZooKeeper takes it for an ordinary `sync`.
     public static final String DISK_PROBE = "/zookeeper/quorate-disk";
 
+    /// The parent of the operator's rules for clients. Only the super user may create it.
+    public static final String CLIENT_RULES = "/zookeeper/quorate-clients";
+
     /// The system znodes. Every tree has them, and they cannot be deleted.
     private static final Set<String> SYSTEM_PATHS = Set.of(ROOT, "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
 

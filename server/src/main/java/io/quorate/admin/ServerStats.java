@@ -1,5 +1,8 @@
 package io.quorate.admin;
 
+import io.quorate.replica.fairness.ClientRule;
+import io.quorate.metrics.ClientLoad;
+import java.util.Map;
 import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.DiskCondition;
@@ -83,6 +86,17 @@ public interface ServerStats {
     /// Returns the write statistics of the whole ensemble, by path.
     default MergedPathStats writes() {
         return new MergedPathStats(List.of(measurements().writes()));
+    }
+
+    /// Returns the latest sample of all clients, the most expensive first.
+    default List<ClientLoad> clientLoads() {
+        return List.of();
+    }
+
+    /// Returns the rules that this server enforces, each with the number of requests beyond its rate, of refused
+    /// connections, or of closed sessions. May wait for the replica thread.
+    default Map<ClientRule, Long> clientRules() {
+        return Map.of();
     }
 
     long uptimeMillis();

@@ -1,0 +1,46 @@
+package io.quorate.replica.fairness;
+
+import io.quorate.auth.AuthSettings;
+import io.quorate.auth.CertificateScheme;
+import io.quorate.auth.IpScheme;
+import io.quorate.model.ControlCharacters;
+import io.quorate.model.Identity;
+import java.util.List;
+
+/// Decides which connections are one client: those with the same first login, else with the same certificate, else
+/// with the same address. Names look like `sasl:kafka`, `digest:alice`, `x509:CN=solr` and `ip:10.0.0.7`.
+public final class ClientNames {
+    public static final int MAX_CHARS = 200;
+
+    private ClientNames() {}
+
+    /// @param identities of one connection, in the order in which it got them
+    public static Identity identityOf(List<Identity> identities) {
+        Identity found = Identity.ANYONE;
+        for (int i = 0; i < identities.size(); i++) {
+            Identity identity = identities.get(i);
+            String scheme = identity.scheme();
+            if (scheme.equals(IpScheme.NAME)) {
+                found = i == 0 ? identity : found;
+            } else if (scheme.equals(CertificateScheme.NAME)) {
+                // Applications often share a certificate, and differ by their logins.
+                found = identity;
+            } else if (!scheme.equals(Identity.SUPER.scheme())) {
+                return identity;
+            }
+        }
+        return found;
+    }
+
+    /// The name has no secret and no control character.
+    public static String of(List<Identity> identities, AuthSettings auth) {
+        Identity identity = identityOf(identities);
+        String name = ControlCharacters.escape(identity.scheme() + ":" + auth.userName(identity));
+        return name.length() <= MAX_CHARS ? name : name.substring(0, MAX_CHARS);
+    }
+
+    /// @param address as `InetAddress.getHostAddress` writes it, without a zone
+    public static String ofAddress(String address) {
+        return IpScheme.NAME + ":" + address;
+    }
+}

@@ -24,18 +24,18 @@ export const CONDITIONS = {
   'the trust store of %s': '%s的信任库',
   'the key store of %s': '%s的密钥库',
 
-  'Of this server\'s %s requests per second, %s come from %s.': '该服务器每秒 %s 个请求中，%s 来自 %s。',
-  'If that is not intended, look for polling or a retry loop. quorate top shows the busy paths.':
-    '如非预期，请排查轮询或重试循环。quorate top 可显示繁忙路径。',
+  'Of this server\'s load, %s come from %s, with %s requests per second.': '该服务器的负载中，%s 来自 %s，每秒 %s 个请求。',
+  'If that is not intended, look for polling or a retry loop. quorate clients shows the busy paths, and can limit a client.':
+    '如非预期，请排查轮询或重试循环。quorate clients 可显示繁忙路径，也可对客户端限流。',
   'Of this server\'s %s watches, %s belong to %s.': '该服务器的 %s 个 watch 中，%s 属于 %s。',
   'If that is not intended, look for watches that are never removed. One recursive watch can replace many.':
     '如非预期，请排查从不移除的 watch。一个递归 watch 可以代替多个 watch。',
-  'Of the ensemble\'s %s ephemeral znodes, %s belong to %s.': '集群的 %s 个临时节点中，%s 属于 %s。',
+  'Of the %s ephemeral znodes of this server\'s sessions, %s belong to %s.': '该服务器各会话的 %s 个临时节点中，%s 属于 %s。',
   'If that is not intended, look for znodes that are never deleted. They are all deleted at once when their session ends.':
     '如非预期，请排查从不删除的 znode。会话结束时，它们会被一次性删除。',
   'one client': '1 个客户端',
   '%s clients': '%s 个客户端',
-  'Sessions: %s.': '会话：%s。',
+  'Clients: %s.': '客户端：%s。',
 
   'The ensemble has lost acknowledged writes, which this server has kept aside.':
     '集群丢失了已确认的写入，该服务器已将其另行保存。',

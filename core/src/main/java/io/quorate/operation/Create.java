@@ -96,6 +96,11 @@ final class Create {
         if (!context.allows(parent, Acl.CREATE, caller)) {
             return ErrorCode.NO_AUTH;
         }
+        if (path.equals(ZnodePath.CLIENT_RULES)
+                && !context.settings().allows(Acl.READ_ONLY, Acl.CREATE, caller.identities())) {
+            // Its parent is open, and rules can shut out every client.
+            return ErrorCode.NO_AUTH;
+        }
         if (!ZnodePath.isValid(path) || ZooKeeperLimits.isInvalidLimitsPath(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }

@@ -28,5 +28,7 @@ public enum DisconnectReason {
     /// The client asked for an ensemble with a different name.
     WRONG_ENSEMBLE,
     /// The memory limit leaves no room for the client's new session, watches or credentials.
-    MEMORY
+    MEMORY,
+    /// An operator's rule refuses the client.
+    REFUSED
 }

@@ -33,6 +33,12 @@ public sealed interface Effect {
     /// @param detail more information for the log; empty if `reason` is enough
     record CloseConnection(ConnectionId connection, DisconnectReason reason, String detail) implements Effect {}
 
+    /// The connection has got a login or a certificate, so it belongs to this client and not to its address.
+    record NameClient(ConnectionId connection, String client) implements Effect {}
+
+    /// Read no request of the connection before this time of {@link Event.Tick}: its client exceeds a limit.
+    record PauseReading(ConnectionId connection, long untilNanos) implements Effect {}
+
     /// Evaluate a client's SASL token and respond with {@link Event.SaslEvaluated}. The first token on a
     /// connection starts the exchange.
     record EvaluateSaslToken(ConnectionId connection, int xid, byte[] token) implements Effect {}

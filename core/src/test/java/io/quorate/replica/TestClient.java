@@ -22,6 +22,7 @@ final class TestClient {
     final List<String> acknowledged = new ArrayList<>();
     final List<ServerMessage> received = new ArrayList<>();
     SessionId session = SessionId.NONE;
+    String address = "127.0.0.1";
     int expired;
     int connects;
     int timeoutMillis = 1000;
@@ -82,7 +83,7 @@ final class TestClient {
         to.post(new Event.ClientHandshake(
                 connection,
                 new ConnectRequest(0, seen, timeoutMillis, session, session.password(), true, readOnly),
-                "127.0.0.1"));
+                address));
     }
 
     /// Sends on the connection of `other`, to simulate late requests after the session has moved.

@@ -448,6 +448,9 @@ class TestEnsemble extends TestSettings {
                     closeReasons.add(close.reason());
                     clientsOn(close.connection()).forEach(client -> client.onClosed(close.detail()));
                 }
+                case Effect.NameClient _, Effect.PauseReading _ -> {
+                    // Tests see them through onEffect.
+                }
                 case Effect.EvaluateSaslToken negotiate -> onSaslToken.accept(negotiate);
                 case Effect.EndSaslExchange(ConnectionId connection) -> endedSaslExchanges.add(connection);
                 case Effect.SendNotification(ServerId to, var notification) -> {

@@ -1,11 +1,9 @@
 package io.quorate.admin;
 
-import io.quorate.replica.fairness.ClientRule;
-import io.quorate.metrics.ClientLoad;
-import java.util.Map;
 import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
@@ -14,6 +12,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
+import io.quorate.replica.fairness.ClientRule;
 import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.quorum.LearnerConnection;
 import io.quorate.tree.Quota;
@@ -22,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;

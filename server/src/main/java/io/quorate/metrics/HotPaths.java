@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the most used paths of the last one or two minutes by random sampling. The sampling rate falls with
 /// the load: all of a few thousand accesses per minute are sampled, but only 1 % of a million.
+/// A subtree whose accesses are spread over many paths counts under its root.
 final class HotPaths {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -25,16 +26,24 @@ final class HotPaths {
 
     private int samples;
 
-    private Minute current;
+    private volatile Minute current;
 
     /// The previous minute; null if it had no accesses.
     private @Nullable Minute previous;
 
-    private record Minute(HeavyHitters paths, long beganNanos) {}
+    private record Minute(HeavyHitters paths, PathSample subtrees, long beganNanos) {
+        Map<String, Long> counts() {
+            Map<String, Long> counts = paths.counts();
+            // The count of a single path is more exact than that of its subtree.
+            subtrees.busySubtrees()
+                    .forEach((root, count) -> counts.merge(root, count, (own, all) -> all > 2 * own ? all : own));
+            return counts;
+        }
+    }
 
     HotPaths(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        current = new Minute(new HeavyHitters(), nanoClock.getAsLong());
+        current = new Minute(new HeavyHitters(), new PathSample(), nanoClock.getAsLong());
     }
 
     /// Only one thread at a time may call this.
@@ -42,6 +51,7 @@ final class HotPaths {
         if (--toSkip < 0) {
             toSkip = sample(path);
         }
+        current.subtrees().add(path);
     }
 
     /// Records a sample, and returns how many accesses to skip next.
@@ -60,7 +70,7 @@ final class HotPaths {
         long age = nowNanos - current.beganNanos();
         if (age >= MINUTE_NANOS) {
             previous = age < 2 * MINUTE_NANOS ? current : null;
-            current = new Minute(new HeavyHitters(), nowNanos);
+            current = new Minute(new HeavyHitters(), new PathSample(), nowNanos);
             samples = 0;
             sampleWeight = Math.max(1, sampleWeight / 4);
         }
@@ -70,11 +80,11 @@ final class HotPaths {
     synchronized Map<String, Double> perSecond() {
         long nowNanos = nanoClock.getAsLong();
         rotate(nowNanos);
-        Map<String, Long> accesses = new HashMap<>(current.paths().counts());
+        Map<String, Long> accesses = new HashMap<>(current.counts());
         long sinceNanos = current.beganNanos();
         if (previous != null) {
             sinceNanos = previous.beganNanos();
-            previous.paths().counts().forEach((path, count) -> accesses.merge(path, count, Long::sum));
+            previous.counts().forEach((path, count) -> accesses.merge(path, count, Long::sum));
         }
         double seconds = Math.max(1, (double) (nowNanos - sinceNanos) / TimeUnit.SECONDS.toNanos(1));
         Map<String, Double> rates = new HashMap<>();

@@ -1,6 +1,7 @@
 package io.quorate.transport;
 
 import io.quorate.replica.Event;
+import io.quorate.transport.accounts.RequestScheduler.Sender;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -17,7 +18,8 @@ public interface Inbox {
     /// Posts events of one connection in order. The inbox may keep the queue, so the caller must not use it again.
     ///
     /// @param events at least one
-    default void postTurn(ArrayDeque<Event.FromClient> events) {
+    /// @param nowNanos when they were read
+    default void postTurn(ArrayDeque<Event.FromClient> events, Sender sender, long nowNanos) {
         events.forEach(this::post);
     }
 

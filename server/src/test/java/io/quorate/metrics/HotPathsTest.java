@@ -39,6 +39,9 @@ final class HotPathsTest {
         Map<String, Double> rates = paths.perSecond();
         assertThat(rates.get("/hot")).isCloseTo(0.3 * uses / 10, withinPercentage(20));
         assertThat(rates.get("/warm")).isCloseTo(0.1 * uses / 10, withinPercentage(20));
+        assertThat(rates.remove("/cold"))
+                .as("the parent of many paths")
+                .isCloseTo(0.6 * uses / 10, withinPercentage(60));
         assertThat(rates).hasSizeLessThanOrEqualTo(HeavyHitters.CAPACITY);
         rates.keySet().removeAll(List.of("/hot", "/warm"));
         assertThat(rates.values()).allMatch(rate -> rate < 0.02 * uses / 10);

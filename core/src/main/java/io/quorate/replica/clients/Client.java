@@ -1,5 +1,6 @@
 package io.quorate.replica.clients;
 
+import io.quorate.auth.AuthSettings;
 import io.quorate.auth.IpScheme;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
@@ -9,6 +10,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.replica.PendingQueue;
+import io.quorate.replica.fairness.ClientNames;
 import io.quorate.tree.MemoryCost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,6 +61,7 @@ final class Client {
     private List<Identity> identities;
     private long identityBytes;
     private @Nullable Caller caller;
+    private @Nullable String name;
     private Ownership ownership = Ownership.OWNER;
 
     /// The connect request until it is accepted.
@@ -293,7 +296,15 @@ final class Client {
         more.stream().filter(identity -> !all.contains(identity)).forEach(all::add);
         all.subList(identities.size(), all.size()).forEach(added -> identityBytes += MemoryCost.ofIdentity(added));
         identities = List.copyOf(all);
+        name = null;
         caller = null;
+    }
+
+    String name(AuthSettings auth) {
+        if (name == null) {
+            name = ClientNames.of(identities, auth);
+        }
+        return name;
     }
 
     PendingQueue<PendingRequest> queue() {

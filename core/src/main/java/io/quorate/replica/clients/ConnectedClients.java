@@ -67,8 +67,16 @@ final class ConnectedClients {
 
     void addIdentities(Client client, List<Identity> more) {
         identityBytes -= client.identityBytes();
+        String former = nameOf(client);
         client.addIdentities(more);
         identityBytes += client.identityBytes();
+        if (!nameOf(client).equals(former)) {
+            outbox.emit(new Effect.NameClient(client.connection(), nameOf(client)));
+        }
+    }
+
+    String nameOf(Client client) {
+        return client.name(settings.auth());
     }
 
     /// Lists all watches, for admin commands.
@@ -107,6 +115,9 @@ final class ConnectedClients {
     void add(Client client) {
         byConnection.put(client.connection(), client);
         bySession.put(client.session(), client);
+        if (client.identities().size() > 1) {
+            outbox.emit(new Effect.NameClient(client.connection(), nameOf(client)));
+        }
     }
 
     void send(Client client, ServerMessage message) {

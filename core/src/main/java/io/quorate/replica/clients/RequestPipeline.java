@@ -20,6 +20,7 @@ import io.quorate.replica.MemoryUse;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
+import io.quorate.replica.fairness.ClientRule;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
@@ -59,6 +60,7 @@ public final class RequestPipeline {
     private final ArrayDeque<Client> syncing = new ArrayDeque<>();
     private final LargeReadThrottle throttle;
     private final Replies replies;
+    private final RuleEnforcer rules;
 
     /// At most one of these two is set.
     private @Nullable Upstream upstream;
@@ -83,6 +85,7 @@ public final class RequestPipeline {
         localSessions = context.localSessions();
         throttle = new LargeReadThrottle(settings.service().reads().room(), clients);
         replies = new Replies(context, clients, handshakes, audit, throttle, memory);
+        rules = new RuleEnforcer(context, clients, this::terminate);
     }
 
     // ---- serving, holding and closing
@@ -93,6 +96,7 @@ public final class RequestPipeline {
         if (hold == null) {
             serve(leader);
             confirmations.open(leader, List.of(), this::onReleased);
+            rules.refresh();
         } else if (hold.catchUp(leader)) {
             resume(hold, leader);
         }
@@ -209,11 +213,18 @@ public final class RequestPipeline {
         return clients.watchCounts();
     }
 
+    public Map<ClientRule, Long> clientRules() {
+        return rules.counts();
+    }
+
     // ---- the handshake
 
     public void onHandshake(Event.ClientHandshake handshake) {
         if (upstream != null) {
-            handshakes.onHandshake(handshake, upstream);
+            if (!rules.rejects(handshake)) {
+                handshakes.onHandshake(handshake, upstream);
+                rules.count(clients.byConnection(handshake.connection()));
+            }
         } else if (hold != null && hold.takesHandshakes()) {
             hold.add(handshake);
         } else {
@@ -247,6 +258,7 @@ public final class RequestPipeline {
             }
         } else if (upstream != null) {
             handshakes.onTick();
+            rules.refresh();
             memory.disconnectHeaviestIfNeeded();
             throttle.releaseDeferred(this::process);
         }
@@ -297,6 +309,9 @@ public final class RequestPipeline {
             return;
         }
         client.onRequest(clock.nowNanos(), received.xid() == ClientCodec.PING_XID);
+        if (received.xid() != ClientCodec.PING_XID) {
+            rules.count(client);
+        }
         if (upstream != null) {
             admit(client, received, upstream);
         } else if (hold != null) {
@@ -332,6 +347,7 @@ public final class RequestPipeline {
         Request request = hideUnsupported(received.request(), upstream);
         OpCode op = request.op();
         if ((op == OpCode.AUTH || op == OpCode.SASL) && authenticates(client, xid, request)) {
+            rules.closeIfRefused(client);
             return;
         }
         if (!authentication.checkAuthenticated(client, xid)) {
@@ -376,6 +392,7 @@ public final class RequestPipeline {
 
     public void onSaslEvaluated(Event.SaslEvaluated event) {
         authentication.onSaslEvaluated(event);
+        rules.closeIfRefused(clients.byConnection(event.connection()));
     }
 
     /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the

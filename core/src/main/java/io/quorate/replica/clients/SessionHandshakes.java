@@ -114,7 +114,7 @@ final class SessionHandshakes {
         clients.add(client);
         if (leader.acceptsWrites() && settings.service().newSessions() == NewSessions.GLOBAL) {
             clients.confirmations().startTimeout(client);
-            leader.write(session, 0, new Request.CreateSession(timeoutMillis), List.of());
+            leader.write(session, 0, new Request.CreateSession(timeoutMillis), client.identities());
         } else {
             localSessions.add(session, timeoutMillis, clock.nowMillis());
             accept(client);

@@ -69,7 +69,10 @@ public record ClientRule(Action action, String client, int perSecond, long since
     }
 
     public static byte[] encode(List<ClientRule> rules) {
-        return rules.stream().map(ClientRule::line).collect(Collectors.joining()).getBytes(UTF_8);
+        return rules.stream()
+                .map(ClientRule::line)
+                .collect(Collectors.joining())
+                .getBytes(UTF_8);
     }
 
     private String line() {

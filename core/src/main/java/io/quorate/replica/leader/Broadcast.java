@@ -64,6 +64,7 @@ public final class Broadcast implements Upstream {
     private final ConnectedLearners links;
     private final OutstandingProposals proposals;
     private final GlobalSessions sessions;
+    private final WriteScheduler waiting;
 
     /// The replies to revalidations: for learners after a commit, and for this server's clients after an applied txn.
     private final AfterTxn forwardedRevalidations = new AfterTxn();
@@ -101,6 +102,8 @@ public final class Broadcast implements Upstream {
         pendingSyncs = new PendingSyncs(proposals::quorumConfigs, settings.self());
         renewals = new Renewals(context, pipeline, learners, pendingSyncs);
         sessions = new GlobalSessions(settings, context.localSessions(), clock, renewals::onExpiryChanged);
+        waiting = new WriteScheduler(
+                context, proposals.window(), write -> propose(write.forward(), write.from(), write.wasLocal()));
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         growth = new GrowthGuard(context);
         reconfiguration = new Reconfiguration(context);
@@ -163,11 +166,12 @@ public final class Broadcast implements Upstream {
 
     @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        propose(new PeerMessage.Forward(session, cxid, request, identities), settings.self());
+        submit(new PeerMessage.Forward(session, cxid, request, identities), settings.self());
     }
 
     public void onForwardedRequest(Learner learner, PeerMessage.Forward forward) {
         if (forward.request().op() == OpCode.SYNC) {
+            waiting.flush(forward.session());
             // An earlier write may have been dropped, and ZooKeeper's follower would reply to its client out of order.
             if (!proposals.isClosed() && failure == null) {
                 pendingSyncs.add(learner, history.lastLogged());
@@ -176,16 +180,33 @@ public final class Broadcast implements Upstream {
         }
         ServerId server = learner.server();
         if (server != null) {
-            propose(forward, server);
+            submit(forward, server);
         }
     }
 
-    private void propose(PeerMessage.Forward write, ServerId from) {
+    private void submit(PeerMessage.Forward write, ServerId from) {
+        if (!waiting.defer(write, from)) {
+            propose(write, from, false);
+        } else if (mayBeFromZooKeeper(from)) {
+            // ZooKeeper expects the commits of all its clients in the order in which it has forwarded their writes.
+            waiting.flush(write.session());
+        }
+    }
+
+    private boolean mayBeFromZooKeeper(ServerId server) {
+        // An observer master also forwards the writes of its observers.
+        return !server.equals(settings.self())
+                && (!peerTxnLimits.hasReported(server)
+                        || (settings.membership().observers().masters()
+                                && peerTxnLimits.possibleZooKeeper(membership.configurations()) != null));
+    }
+
+    private void propose(PeerMessage.Forward write, ServerId from, boolean wasLocal) {
         if (proposals.isClosed()) {
             // Return before a new session is tracked. The write is sent again to the next leader.
             return;
         }
-        ErrorCode sessionError = sessions.checkWrite(write.session(), write.request(), from);
+        ErrorCode sessionError = wasLocal ? ErrorCode.OK : sessions.checkWrite(write.session(), write.request(), from);
         Txn txn = sessionError != ErrorCode.OK ? new Txn.Failed(sessionError) : prepare(write);
         if (txn instanceof Txn.CreateSession && growth.refusesSession(write.session(), history.preparedTree())) {
             // Unlike a failed txn, this closes the connection without a reply, so the client tries again.
@@ -231,6 +252,8 @@ public final class Broadcast implements Upstream {
     /// A learner has named itself, or has left.
     public void onLearnersChanged() {
         learnersChanged = true;
+        // A server that returns takes a write as lost if it is not committed before its first sync.
+        waiting.flushAll();
     }
 
     /// The synchronized followers that sent a packet within the last tick; they are pinged twice per tick. A
@@ -283,6 +306,9 @@ public final class Broadcast implements Upstream {
         forwardedRevalidations.runUpTo(proposals.committed());
         history.apply(proposals.committed(), this::beforeApplying, this::onApplied);
         localRevalidations.runUpTo(history.tree().zxid());
+        proposals.window().adapt(proposals.committed(), clock.nowNanos());
+        waiting.release();
+        proposals.window().startProbe(history.lastLogged(), clock.nowNanos());
     }
 
     private void beforeCommit(Zxid next) {
@@ -375,6 +401,7 @@ public final class Broadcast implements Upstream {
     private void revalidate(
             SessionId session, int timeoutMillis, ServerId server, AfterTxn replies, Consumer<Boolean> reply) {
 
+        waiting.flush(session);
         boolean valid = sessions.claim(session, timeoutMillis, server);
         if (!logsSessionMoves()) {
             reply.accept(valid);
@@ -418,6 +445,7 @@ public final class Broadcast implements Upstream {
 
     @Override
     public void sync(SessionId session, int cxid, Request request, List<Identity> identities) {
+        waiting.flush(session);
         pendingSyncs.add(null, history.lastLogged());
     }
 
@@ -487,6 +515,6 @@ public final class Broadcast implements Upstream {
         long expiryNanos = expiry == SessionTracker.NEVER
                 ? Long.MAX_VALUE
                 : pauseGrace.postpone(TimeUnit.MILLISECONDS.toNanos(expiry));
-        return Math.min(Math.min(ping.atNanos(), expiryNanos), cleaner.wakeAtNanos());
+        return Math.min(Math.min(ping.atNanos(), expiryNanos), Math.min(cleaner.wakeAtNanos(), waiting.wakeAtNanos()));
     }
 }

@@ -32,6 +32,7 @@ public final class OutstandingProposals {
     private final ReplicaClock clock;
     private final Collection<Learner> learners;
     private final Acks acks = new Acks();
+    private final ProposalWindow window;
 
     /// Proposed and not committed, oldest first.
     private final ArrayDeque<LoggedTxn> outstanding = new ArrayDeque<>();
@@ -52,6 +53,11 @@ public final class OutstandingProposals {
         oracle = context.oracle();
         clock = context.clock();
         this.learners = learners;
+        window = new ProposalWindow(context.settings().maxBacklogBytes());
+    }
+
+    ProposalWindow window() {
+        return window;
     }
 
     Collection<Learner> learners() {
@@ -92,6 +98,7 @@ public final class OutstandingProposals {
             proposeConfig(txn);
         }
         outstanding.add(txn);
+        window.onProposed(ProposalWindow.costOf(txn));
         history.append(txn, applied);
         PeerMessage.Proposal proposal = new PeerMessage.Proposal(txn);
         for (Learner learner : learners) {
@@ -151,6 +158,7 @@ public final class OutstandingProposals {
                 && !outstanding.isEmpty()
                 && outstanding.getFirst().zxid().isAtMost(committable)) {
             LoggedTxn txn = outstanding.removeFirst();
+            window.onCommitted(ProposalWindow.costOf(txn));
             before.accept(txn.zxid());
             if (txn.zxid().equals(reconfigZxid)) {
                 commitReconfig(txn);

@@ -16,6 +16,7 @@ import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.fairness.ClientRule;
 import io.quorate.replica.roles.leader.Serving;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
@@ -371,6 +372,11 @@ public final class Replica {
     /// The number of watched paths of each connected session. This visits the clients, but not their watches.
     public Map<SessionId, Integer> watchCounts() {
         return pipeline.watchCounts();
+    }
+
+    /// The operator's rules in force, and how often each has applied.
+    public Map<ClientRule, Long> clientRules() {
+        return pipeline.clientRules();
     }
 
     /// Converts the keys from monotonic time to wall-clock time.

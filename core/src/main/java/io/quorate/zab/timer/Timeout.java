@@ -72,6 +72,10 @@ public enum Timeout {
     DESERTION,
     /// One tick after a pause of this process. Sessions and learners can time out again.
     PAUSE_GRACE,
+    /// A sixth of a session's timeout. Its waiting write is proposed, even without room.
+    WAITING_WRITE,
+    /// A minute after writes of two clients. The only writer no longer waits for room.
+    SHARED_WRITES,
     /// 500 ms, or one tick after a reconfiguration. The former leader closes its links.
     HANDOVER,
     /// `znode.container.checkIntervalMs`. The leader looks for empty containers and expired TTL znodes.

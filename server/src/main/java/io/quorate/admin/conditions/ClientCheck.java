@@ -1,104 +1,63 @@
 package io.quorate.admin.conditions;
 
 import io.quorate.admin.conditions.Shares.Share;
+import io.quorate.metrics.ClientLoad;
 import io.quorate.model.Sentence;
-import io.quorate.model.SessionId;
-import io.quorate.transport.clients.statistics.Connections;
-import java.net.InetSocketAddress;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Names the clients that cause most of the requests, watches or ephemeral znodes. It visits the clients only while
-/// the totals are large, and adds nothing to the way of a request.
-public final class ClientCheck implements ConditionCheck {
+/// Names the clients that cause most of this server's load, watches or ephemeral znodes.
+public record ClientCheck(Supplier<List<ClientLoad>> clients) implements ConditionCheck {
     static final int MIN_REQUESTS_PER_SECOND = 1_000;
+
+    /// Fewer requests count if they take 2 % of a processor.
+    static final int MIN_COST_MICROS = 20_000;
+
     static final int MIN_WATCHES = 10_000;
     static final int MIN_EPHEMERALS = 1_000;
 
-    private final Clients clients;
-    private long sampledNanos;
-    private long requests;
-
-    /// By connection; empty unless the last sample found the server busy.
-    private Map<InetSocketAddress, Long> received = Map.of();
-
-    private volatile List<Condition> found = List.of();
-
-    /// What the server knows about its clients.
-    public interface Clients {
-        /// Since the start or the last reset.
-        long requests();
-
-        List<Connections.Row> connections();
-
-        /// Visits each session with the number of its watched paths, unless there are fewer than `minTotal`.
-        void watches(int minTotal, ObjLongConsumer<SessionId> visitor);
-
-        /// The same for ephemeral znodes.
-        void ephemerals(int minTotal, ObjLongConsumer<SessionId> visitor);
-    }
-
-    public ClientCheck(Clients clients, long nanos) {
-        this.clients = clients;
-        sampledNanos = nanos;
-    }
-
     @Override
     public List<Condition> evaluate() {
-        return found;
-    }
-
-    @Override
-    public void sample(long nanos) {
-        found = Stream.of(load(nanos), watches(), ephemerals())
+        List<ClientLoad> all = clients.get();
+        return Stream.of(load(all), watches(all), ephemerals(all))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private @Nullable Condition load(long nanos) {
-        long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos - sampledNanos));
-        long minRequests = MIN_REQUESTS_PER_SECOND * millis / 1000;
-        long requestsBefore = requests;
-        Map<InetSocketAddress, Long> receivedBefore = received;
-        sampledNanos = nanos;
-        requests = clients.requests();
-        received = new HashMap<>();
-        if (requests - requestsBefore < minRequests) {
-            return null;
-        }
-        Shares<SessionId> shares = new Shares<>();
-        for (Connections.Row row : clients.connections()) {
-            if (!row.session().equals(SessionId.NONE)) {
-                received.put(row.remote(), row.received());
-                shares.add(row.session(), Math.max(0, row.received() - receivedBefore.getOrDefault(row.remote(), 0L)));
-            }
-        }
-        List<Share<SessionId>> heavy = shares.dominant(minRequests);
-        if (heavy.isEmpty() || receivedBefore.isEmpty()) {
+    private static Shares<ClientLoad> shares(List<ClientLoad> all, ToLongFunction<ClientLoad> amount) {
+        Shares<ClientLoad> shares = new Shares<>();
+        all.forEach(client -> shares.add(client, amount.applyAsLong(client)));
+        return shares;
+    }
+
+    private static @Nullable Condition load(List<ClientLoad> all) {
+        Shares<ClientLoad> shares = shares(all, client -> (long) client.costMicros());
+        List<Share<ClientLoad>> heavy = shares.dominant(1);
+        long requests = heavy.stream()
+                .mapToLong(share -> (long) share.client().requests())
+                .sum();
+        if (requests < MIN_REQUESTS_PER_SECOND && Shares.sum(heavy) < MIN_COST_MICROS) {
             return null;
         }
         return ConditionKind.CLIENT_LOAD
                 .with(
                         Sentence.of(
-                                "Of this server's %s requests per second, %s come from %s.",
-                                Amounts.count(shares.total() * 1000 / millis),
+                                "Of this server's load, %s come from %s, with %s requests per second.",
                                 Amounts.percent(Shares.sum(heavy), shares.total()),
-                                number(heavy)),
+                                number(heavy),
+                                Amounts.count(requests)),
                         Sentence.of(
-                                "If that is not intended, look for polling or a retry loop. quorate top shows the busy paths."))
+                                "If that is not intended, look for polling or a retry loop. quorate clients shows the busy paths, and can limit a client."))
                 .withDetail(names(heavy));
     }
 
-    private @Nullable Condition watches() {
-        Shares<SessionId> shares = new Shares<>();
-        clients.watches(MIN_WATCHES, shares::add);
-        List<Share<SessionId>> heavy = shares.dominant(MIN_WATCHES);
+    private static @Nullable Condition watches(List<ClientLoad> all) {
+        Shares<ClientLoad> shares = shares(all, ClientLoad::watches);
+        List<Share<ClientLoad>> heavy = shares.dominant(MIN_WATCHES);
         if (heavy.isEmpty()) {
             return null;
         }
@@ -114,20 +73,16 @@ public final class ClientCheck implements ConditionCheck {
                 .withDetail(names(heavy));
     }
 
-    private @Nullable Condition ephemerals() {
-        Shares<SessionId> shares = new Shares<>();
-        clients.ephemerals(MIN_EPHEMERALS, shares::add);
-        List<Share<SessionId>> heavy = shares.dominant(MIN_EPHEMERALS);
-        // All servers have the same ephemeral znodes. One report is enough: that with the client's address.
-        if (heavy.isEmpty()
-                || clients.connections().stream()
-                        .noneMatch(row -> row.session().equals(heavy.getFirst().client()))) {
+    private static @Nullable Condition ephemerals(List<ClientLoad> all) {
+        Shares<ClientLoad> shares = shares(all, ClientLoad::ephemerals);
+        List<Share<ClientLoad>> heavy = shares.dominant(MIN_EPHEMERALS);
+        if (heavy.isEmpty()) {
             return null;
         }
         return ConditionKind.CLIENT_EPHEMERALS
                 .with(
                         Sentence.of(
-                                "Of the ensemble's %s ephemeral znodes, %s belong to %s.",
+                                "Of the %s ephemeral znodes of this server's sessions, %s belong to %s.",
                                 Amounts.count(shares.total()),
                                 Amounts.percent(Shares.sum(heavy), shares.total()),
                                 number(heavy)),
@@ -136,20 +91,14 @@ public final class ClientCheck implements ConditionCheck {
                 .withDetail(names(heavy));
     }
 
-    private static Sentence number(List<Share<SessionId>> heavy) {
+    private static Sentence number(List<Share<ClientLoad>> heavy) {
         return heavy.size() == 1 ? Sentence.of("one client") : Sentence.of("%s clients", heavy.size());
     }
 
-    /// A session that is connected to another server has no address here.
-    private Sentence names(List<Share<SessionId>> heavy) {
-        List<Connections.Row> rows = clients.connections();
-        List<String> names = heavy.stream()
-                .map(share -> rows.stream()
-                        .filter(row -> row.session().equals(share.client()))
-                        .map(row -> share.client() + " (" + row.remote().getHostString() + ")")
-                        .findFirst()
-                        .orElse(share.client().toString()))
-                .toList();
-        return Sentence.of("Sessions: %s.", Amounts.list(names));
+    private static Sentence names(List<Share<ClientLoad>> heavy) {
+        return Sentence.of(
+                "Clients: %s.",
+                Amounts.list(
+                        heavy.stream().map(share -> share.client().client()).toList()));
     }
 }

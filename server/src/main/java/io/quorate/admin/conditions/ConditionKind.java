@@ -33,7 +33,7 @@ public enum ConditionKind {
     CERTIFICATE_EXPIRING(WARNING, 0, 0),
     BACKUP_OLD(WARNING, 0, 0),
     DAMAGE_HEALED(NOTE, 0, 0),
-    CLIENT_LOAD(NOTE, 10, 30),
+    CLIENT_LOAD(NOTE, 3, 30),
     CLIENT_WATCHES(NOTE, 0, 30),
     CLIENT_EPHEMERALS(NOTE, 0, 30);
 
@@ -70,7 +70,7 @@ public enum ConditionKind {
     public List<String> wordsWithDetail() {
         return switch (this) {
             case HEAP_FULL, HEAP_LOW -> List.of("hotp", "dump", "wchc", "wchp");
-            case CLIENT_LOAD, CLIENT_WATCHES, CLIENT_EPHEMERALS -> List.of("cons");
+            case CLIENT_LOAD, CLIENT_WATCHES, CLIENT_EPHEMERALS -> List.of("cons", "load");
             default -> List.of("conf");
         };
     }

@@ -112,6 +112,8 @@ public final class EffectExecutor {
             case Effect.CloseConnection(var connection, var reason, var detail) ->
                 clients.closeConnection(connection, reason, detail);
 
+            case Effect.NameClient(var connection, String client) -> clients.rename(connection, client);
+            case Effect.PauseReading(var connection, long untilNanos) -> clients.pause(connection, untilNanos);
             case Effect.EvaluateSaslToken token -> sasl.evaluate(token);
             case Effect.EndSaslExchange(var connection) -> sasl.end(connection);
 

@@ -1,13 +1,12 @@
 package io.quorate.runtime.loop;
 
-import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.transport.Inbox;
+import io.quorate.transport.accounts.Batch;
+import io.quorate.transport.accounts.RequestScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The replica's event queue.
 ///
-/// The events of one connection stay in order. Connections are served round-robin, a few events per turn, so a
-/// busy client does not delay the others. Events from peers and from storage are all taken first.
+/// Events from peers and from storage are all taken first. A {@link RequestScheduler} chooses those of clients.
 ///
 /// The consumer never blocks here. The first event triggers a wake-up callback, and the consumer then takes
 /// events until the inbox is empty.
@@ -24,10 +22,6 @@ public final class EventInbox implements Inbox {
     /// Back-pressure: above this many queued events, producers block. A blocked event loop stops reading from
     /// its sockets, which slows down the senders.
     private static final int LIMIT_EVENTS = 16 * 1024;
-
-    /// The events per turn of a connection. The replies of a turn are sent together; with one event per turn,
-    /// four pipelined requests would cost four socket writes.
-    static final int TURN_EVENTS = 16;
 
     /// Producers block only this long, to avoid a deadlock: the consumer waits for an event loop when it opens
     /// or closes a port.
@@ -38,17 +32,7 @@ public final class EventInbox implements Inbox {
 
     private ArrayList<Event> serverEvents = new ArrayList<>();
 
-    /// The queues of the connections that have events. Most are taken over from {@link #postTurn}: the collector
-    /// makes it expensive to store each event in a long-lived queue.
-    private final Map<ConnectionId, ArrayDeque<Event.FromClient>> connectionQueues = new HashMap<>();
-
-    /// The same queues, in round-robin order.
-    private final ArrayDeque<ArrayDeque<Event.FromClient>> readyQueues = new ArrayDeque<>();
-
-    /// Callbacks to run when the last event of a connection has been taken.
-    private final Map<ConnectionId, Runnable> afterLast = new HashMap<>();
-
-    private int clientEvents;
+    private final RequestScheduler clientEvents = new RequestScheduler();
     private boolean closed;
 
     private @Nullable Runnable wakeUp;
@@ -105,12 +89,12 @@ public final class EventInbox implements Inbox {
     }
 
     @Override
-    public void postTurn(ArrayDeque<Event.FromClient> events) {
+    public void postTurn(ArrayDeque<Event.FromClient> events, RequestScheduler.Sender sender, long nowNanos) {
         lock.lock();
         try {
             awaitCapacity();
             if (!closed) {
-                addTurn(events);
+                clientEvents.add(events, sender, nowNanos);
                 wakeUpIfIdle();
             }
         } finally {
@@ -125,8 +109,8 @@ public final class EventInbox implements Inbox {
             if (closed) {
                 onDrained.run();
             } else {
-                afterLast.put(disconnected.connection(), onDrained);
-                add(disconnected);
+                clientEvents.add(disconnected, onDrained, System.nanoTime());
+                wakeUpIfIdle();
             }
         } finally {
             lock.unlock();
@@ -155,7 +139,7 @@ public final class EventInbox implements Inbox {
     }
 
     private int size() {
-        return serverEvents.size() + clientEvents;
+        return serverEvents.size() + clientEvents.size();
     }
 
     private void add(Event event) {
@@ -163,9 +147,7 @@ public final class EventInbox implements Inbox {
             return;
         }
         if (event instanceof Event.FromClient fromClient) {
-            ArrayDeque<Event.FromClient> turn = new ArrayDeque<>(1);
-            turn.add(fromClient);
-            addTurn(turn);
+            clientEvents.add(fromClient, null, System.nanoTime());
         } else {
             // SASL results also go here: their connection and its queue may already be gone.
             serverEvents.add(event);
@@ -173,56 +155,24 @@ public final class EventInbox implements Inbox {
         wakeUpIfIdle();
     }
 
-    private void addTurn(ArrayDeque<Event.FromClient> events) {
-        clientEvents += events.size();
-        ArrayDeque<Event.FromClient> earlier =
-                connectionQueues.putIfAbsent(events.element().connection(), events);
-        if (earlier == null) {
-            readyQueues.add(events);
-        } else {
-            earlier.addAll(events);
-        }
-    }
-
     /// Takes the next batch. Must always be called by the same thread.
     ///
     /// @param maxClientEvents the maximum number of client events in the batch
-    List<Event> take(int maxClientEvents) {
+    Batch take(int maxClientEvents) {
         lock.lock();
         try {
             consumer = Thread.currentThread();
             ArrayList<Event> taken = serverEvents;
             serverEvents = new ArrayList<>();
-            int max = taken.size() + Math.min(maxClientEvents, clientEvents);
-            taken.ensureCapacity(max);
-            while (taken.size() < max) {
-                takeTurn(taken, Math.min(TURN_EVENTS, max - taken.size()));
+            taken.ensureCapacity(taken.size() + Math.min(maxClientEvents, clientEvents.size()));
+            Batch batch = new Batch(taken);
+            if (clientEvents.size() > 0) {
+                clientEvents.takeInto(batch, maxClientEvents, System.nanoTime());
             }
             notFull.signalAll();
-            return taken;
+            return batch;
         } finally {
             lock.unlock();
-        }
-    }
-
-    private void takeTurn(List<Event> taken, int max) {
-        ArrayDeque<Event.FromClient> queue = readyQueues.remove();
-        Event.FromClient last;
-        int count = 0;
-        do {
-            last = queue.remove();
-            taken.add(last);
-            count++;
-        } while (count < max && !queue.isEmpty());
-        clientEvents -= count;
-        if (!queue.isEmpty()) {
-            readyQueues.add(queue);
-            return;
-        }
-        connectionQueues.remove(last.connection());
-        Runnable after = last instanceof Event.ClientDisconnected ? afterLast.remove(last.connection()) : null;
-        if (after != null) {
-            after.run();
         }
     }
 
@@ -232,7 +182,7 @@ public final class EventInbox implements Inbox {
     boolean hasMore(boolean ofClients) {
         lock.lock();
         try {
-            wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents > 0);
+            wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents.size() > 0);
             return wakeUpPending;
         } finally {
             lock.unlock();

@@ -9,6 +9,8 @@ import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.ReplicaAccess;
 import io.quorate.transport.EventLoops;
+import io.quorate.transport.accounts.Batch;
+import io.quorate.transport.accounts.ClientAccount;
 import io.quorate.tree.Tree;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// answered in the same iteration, without waking another thread.
 public final class ReplicaLoop implements ReplicaAccess {
     /// The maximum number of events between two clock readings, and between two flushes to clients and peers.
-    private static final int BATCH_EVENTS = BatchSizer.MAX_EVENTS;
+    private static final int BATCH_EVENTS = 1000;
 
     /// How many events are prefetched at a time. More would evict the data of the first ones from the CPU caches.
     private static final int PREFETCH_EVENTS = 64;
@@ -41,7 +43,6 @@ public final class ReplicaLoop implements ReplicaAccess {
     private final ReplicaMetrics metrics;
     private final FatalErrorHandler fatalErrors;
     private final Effects effects = new Effects();
-    private final BatchSizer batchSizer = new BatchSizer();
 
     /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
     private long wakeUpNanos = Long.MAX_VALUE;
@@ -130,30 +131,37 @@ public final class ReplicaLoop implements ReplicaAccess {
     }
 
     private void work() {
-        List<Event> events = inbox.take(takesRequests() ? batchSizer.events() : 0);
-        for (int from = 0; from == 0 || from < events.size(); from += BATCH_EVENTS) {
-            batch(events.subList(from, Math.min(from + BATCH_EVENTS, events.size())));
+        Batch batch = inbox.take(takesRequests() ? BATCH_EVENTS : 0);
+        int size = batch.events().size();
+        for (int from = 0; from == 0 || from < size; from += BATCH_EVENTS) {
+            process(batch, from, Math.min(from + BATCH_EVENTS, size));
         }
         scheduleWakeUp();
     }
 
-    private void batch(List<Event> events) {
+    private void process(Batch batch, int from, int to) {
         long began = System.nanoTime();
         replica.step(new Event.Tick(began, System.currentTimeMillis()), effects);
-        for (int i = 0; i < events.size(); i++) {
-            if (i % PREFETCH_EVENTS == 0) {
-                replica.prefetch(events.subList(i, Math.min(i + PREFETCH_EVENTS, events.size())));
+        List<Event> events = batch.events();
+        long runBegan = began;
+        for (int start = from; start < to; ) {
+            int end = Math.min(to, batch.seek(start));
+            for (int i = start; i < end; i++) {
+                if ((i - from) % PREFETCH_EVENTS == 0) {
+                    replica.prefetch(events.subList(i, Math.min(i + PREFETCH_EVENTS, to)));
+                }
+                replica.step(events.get(i), i + 1 < to ? events.get(i + 1) : null, effects);
             }
-            replica.step(events.get(i), i + 1 < events.size() ? events.get(i + 1) : null, effects);
+            long now = System.nanoTime();
+            ClientAccount account = batch.account();
+            if (account != null) {
+                account.onProcessed(end - start, now - runBegan);
+            }
+            runBegan = now;
+            start = end;
         }
         finishBatch();
-        long tookNanos = System.nanoTime() - began;
-        if (!events.isEmpty() && events.getFirst() instanceof Event.ClientRequest) {
-            // Measure only batches of client events. Events from peers and storage come first in a batch, and
-            // one of them can commit a thousand txns, which would distort the cost per request.
-            batchSizer.recordBatch(events.size(), tookNanos);
-        }
-        metrics.recordBatch(events.size(), tookNanos);
+        metrics.recordBatch(to - from, System.nanoTime() - began);
     }
 
     private void finishBatch() {

@@ -44,6 +44,7 @@ public final class ConditionMonitor {
             stats.conditionTracker().add(check);
             timer.repeat(SECOND, SAMPLE_INTERVAL, () -> check.sample(System.nanoTime()));
         }
+        timer.repeat(ClientSampler.INTERVAL, stats::sampleClients);
         Set<String> logged = new HashSet<>();
         timer.repeat(SECOND, () -> logChanges(stats, logged));
     }
@@ -69,7 +70,7 @@ public final class ConditionMonitor {
                 new BackupCheck(
                         stats::backupAgeSeconds,
                         () -> stats.config().monitoring().warnings().backup()),
-                new ClientCheck(new LiveClients(stats), System.nanoTime()),
+                new ClientCheck(stats::clientLoads),
                 new FlushCheck(stats.measurements(), System.nanoTime()),
                 new DigestMismatchCheck(stats.measurements()));
     }

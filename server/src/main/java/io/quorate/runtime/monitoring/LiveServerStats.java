@@ -7,6 +7,7 @@ import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionTracker;
 import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
@@ -21,6 +22,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
+import io.quorate.replica.fairness.ClientRule;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ConfigText;
@@ -65,6 +67,7 @@ public final class LiveServerStats implements ServerStats {
     private final String version;
     private final long startedNanos = System.nanoTime();
 
+    private final ClientSampler clientSampler = new ClientSampler();
     private final AtomicLong traceMask = new AtomicLong(DEFAULT_TRACE_MASK);
     private final Measurements measurements;
     private final RecentEvents recentEvents = new RecentEvents();
@@ -296,6 +299,20 @@ public final class LiveServerStats implements ServerStats {
     @Override
     public @Nullable SessionsAndWatches sessionsAndWatches() {
         return ask(Replica::sessionsAndWatches);
+    }
+
+    @Override
+    public List<ClientLoad> clientLoads() {
+        return clientSampler.loads();
+    }
+
+    void sampleClients() {
+        withClients(listener -> clientSampler.sample(this, listener));
+    }
+
+    @Override
+    public Map<ClientRule, Long> clientRules() {
+        return Objects.requireNonNullElse(ask(Replica::clientRules), Map.of());
     }
 
     /// Returns the committed tree; null if the server is not in Zab's broadcast phase, or is stopping.

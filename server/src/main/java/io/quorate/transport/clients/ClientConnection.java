@@ -19,6 +19,7 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
+import io.quorate.replica.fairness.ClientNames;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.ConnectionTraffic;
@@ -60,6 +61,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final IncomingFrames incoming = new IncomingFrames();
     private final Outbox outbox;
     private final ConnectionLimits limits;
+    private final ConnectionAccount account;
+    private @Nullable ReadPause pause;
 
     private Phase phase = Phase.FIRST_MESSAGE;
     private boolean handshakeDispatched;
@@ -96,6 +99,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.remote = remote;
         outbox = new Outbox(channel, listener.waitingOutput());
         limits = new ConnectionLimits(listener.requestThrottle());
+        account = new ConnectionAccount(listener.accounts());
     }
 
     // ---- on the replica thread
@@ -209,7 +213,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /// Returns whether more can be written.
     private boolean write() {
-        boolean more = outbox.write(delivery.writer());
+        boolean more = outbox.write(delivery.writer(), account.get());
         if (closeWhenFlushed && outbox.isEmpty()) {
             closeWhenFlushed = false;
             GracefulClose.close(channel);
@@ -238,7 +242,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return (phase == Phase.FIRST_MESSAGE || phase == Phase.OPEN)
                 && outbox.isEmpty()
                 && channel.isWritable()
-                && limits.allowsMore(traffic.outstanding());
+                && limits.allowsMore(traffic.outstanding(), account.get())
+                && (pause == null || pause.allows(traffic.outstanding()));
     }
 
     /// Returns whether a complete frame was consumed.
@@ -253,6 +258,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void awaitSession() {
         phase = Phase.AWAITING_SESSION;
         handshakeDispatched = true;
+        account.rename(ClientNames.ofAddress(address()), 0);
         cancelDeadline();
     }
 
@@ -320,6 +326,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         outbox.add(delivered.messages());
+        String client = delivered.client();
+        if (client != null) {
+            account.rename(client, traffic.outstanding());
+        }
+        if (delivered.pauseUntilNanos() != ResponseBatch.NO_PAUSE) {
+            pause = pause != null ? pause : new ReadPause(channel.eventLoop(), this::proceed);
+            pause.until(delivered.pauseUntilNanos());
+        }
         DisconnectReason ending = delivered.closeReason();
         if (ending != null) {
             recordClose(CloseReason.of(ending), delivered.detail());
@@ -343,6 +357,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return true;
         } finally {
             listener.inFlight().addAndGet(traffic.outstanding() - outstanding);
+            account.get().addInFlight(traffic.outstanding() - outstanding);
             limits.endReplies();
         }
     }
@@ -360,6 +375,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             case ServerMessage.Handshake(var response) -> {
                 session = response.session();
                 timeoutMillis = response.timeoutMillis();
+                account.setTimeout(timeoutMillis);
                 if (phase == Phase.AWAITING_SESSION) {
                     phase = Phase.OPEN;
                 }
@@ -453,6 +469,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (handshakeDispatched) {
             // Post the requests of the current turn before the disconnect.
             delivery.requestBatch().dispatch(listener.inbox());
+            account.release(abandoned.length);
             // Queued requests still use memory. Otherwise clients that send and disconnect could fill the heap.
             listener.inbox().postLast(new Event.ClientDisconnected(id), () -> releaseCapacity(abandoned));
         } else {
@@ -486,6 +503,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     InetSocketAddress remote() {
         return remote;
+    }
+
+    SessionId session() {
+        return session;
+    }
+
+    ConnectionAccount account() {
+        return account;
     }
 
     ConnectionLimits limits() {

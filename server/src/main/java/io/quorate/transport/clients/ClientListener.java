@@ -8,15 +8,20 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
+import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.ListenSockets;
 import io.quorate.transport.SocketLoops;
+import io.quorate.transport.accounts.ClientAccount;
+import io.quorate.transport.accounts.ClientAccounts;
+import io.quorate.transport.accounts.ClientAccounts.Holdings;
 import io.quorate.transport.clients.statistics.CloseLog;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.Connections;
@@ -25,6 +30,7 @@ import io.quorate.transport.clients.statistics.SlowRequestLog;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +41,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The client port: accepts connections, passes requests to the replica, and sends its replies.
 ///
-/// `send`, `closeConnection` and `flush` are for the replica thread only. The first two add to the current
+/// The methods under "sending" are for the replica thread only. They add to the current
 /// batch, and `flush` hands the batch to the event loops. All other methods are thread-safe.
 public final class ClientListener implements AutoCloseable {
     /// Limits how much output is encoded before the client has read it.
@@ -62,6 +69,7 @@ public final class ClientListener implements AutoCloseable {
     private final AtomicInteger inFlight = new AtomicInteger();
 
     private final CloseLog closeLog = new CloseLog();
+    private final ClientAccounts accounts = new ClientAccounts();
     private final SlowRequestLog slowRequests;
     private final RequestThrottle requestThrottle;
     private final HandshakeLimiter handshakes;
@@ -152,6 +160,22 @@ public final class ClientListener implements AutoCloseable {
         }
     }
 
+    /// Charges the connection to this client after the next `flush`.
+    public void rename(ConnectionId connection, String client) {
+        ClientConnection target = connections.get(connection);
+        if (target != null) {
+            target.openBatch().rename(client);
+        }
+    }
+
+    /// Stops reading the connection after the next `flush`, until this `System.nanoTime`.
+    public void pause(ConnectionId connection, long untilNanos) {
+        ClientConnection target = connections.get(connection);
+        if (target != null) {
+            target.openBatch().pauseUntil(untilNanos);
+        }
+    }
+
     /// Hands the queued messages to the event loops. Some may be delayed until {@link #wakeAtNanos} to batch them.
     public void flush() {
         flush(System.nanoTime());
@@ -230,6 +254,18 @@ public final class ClientListener implements AutoCloseable {
     /// The bytes that all clients together have not read yet, for back-pressure.
     public long unreadOutputBytes() {
         return waitingOutput.get();
+    }
+
+    /// The load of each client since the last call, `seconds` ago. Visits all connections.
+    public List<ClientLoad> sampleLoads(double seconds, Function<SessionId, Holdings> ofSession) {
+        Map<ClientAccount, Holdings> holdings = new HashMap<>();
+        for (ClientConnection connection : connections.values()) {
+            SessionId session = connection.session();
+            if (!session.equals(SessionId.NONE)) {
+                holdings.merge(connection.account().get(), ofSession.apply(session), Holdings::plus);
+            }
+        }
+        return accounts.sample(seconds, holdings);
     }
 
     /// Read statistics by path.
@@ -349,6 +385,10 @@ public final class ClientListener implements AutoCloseable {
     /// The number of unanswered requests of all clients.
     AtomicInteger inFlight() {
         return inFlight;
+    }
+
+    ClientAccounts accounts() {
+        return accounts;
     }
 
     CloseLog closeLog() {

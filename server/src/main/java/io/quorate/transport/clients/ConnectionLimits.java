@@ -1,6 +1,7 @@
 package io.quorate.transport.clients;
 
 import io.quorate.model.OpCode;
+import io.quorate.transport.accounts.ClientAccount;
 import java.util.concurrent.TimeUnit;
 
 /// One connection's share of the global request limits. Owned by the connection's event loop.
@@ -46,13 +47,13 @@ final class ConnectionLimits {
     }
 
     /// Whether another request may be read while `outstanding` requests are unanswered.
-    boolean allowsMore(int outstanding) {
+    boolean allowsMore(int outstanding, ClientAccount account) {
         if (queued) {
             return false;
         }
         // Resume at half the limit, so that a busy connection does not toggle reading for each request.
         throttled = reachesLimit(throttled ? 2 * outstanding - 1 : outstanding);
-        return !throttled && !(outstanding > 0 && requestThrottle.isBusy());
+        return !throttled && !(outstanding > 0 && requestThrottle.isBusyFor(account, outstanding));
     }
 
     /// Whether this many requests leave no room for another. One request is always allowed.

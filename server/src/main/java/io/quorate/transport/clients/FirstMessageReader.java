@@ -72,11 +72,15 @@ record FirstMessageReader(ClientListener listener) {
         connection
                 .delivery()
                 .requestBatch()
-                .add(new Event.ClientHandshake(
-                        connection.id(),
-                        request,
-                        connection.address(),
-                        subject,
-                        InternalConnections.contains(connection.channel())));
+                .add(
+                        new Event.ClientHandshake(
+                                connection.id(),
+                                request,
+                                connection.address(),
+                                subject,
+                                InternalConnections.contains(connection.channel())),
+                        connection.account().sender(),
+                        false,
+                        frame.length);
     }
 }

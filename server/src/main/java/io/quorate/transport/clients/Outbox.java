@@ -5,6 +5,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.SocketChannel;
 import io.quorate.protocol.client.ResponseSize;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.transport.accounts.ClientAccount;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ final class Outbox {
     /// Writes and flushes while the socket is writable, for at most one turn.
     ///
     /// @return whether more could be written immediately
-    boolean write(FrameWriter writer) {
+    boolean write(FrameWriter writer, ClientAccount account) {
         if (writing || messages == null) {
             // A flush can fire a writability event, which calls this method again.
             updateTotal();
@@ -94,6 +95,7 @@ final class Outbox {
             var unused = channel.writeAndFlush(out);
         }
         writing = false;
+        account.onWritten(turn);
         updateTotal();
         return messages != null && channel.isWritable();
     }

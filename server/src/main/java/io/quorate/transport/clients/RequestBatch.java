@@ -3,6 +3,7 @@ package io.quorate.transport.clients;
 import io.quorate.protocol.JuteReader;
 import io.quorate.replica.Event;
 import io.quorate.transport.Inbox;
+import io.quorate.transport.accounts.RequestScheduler.Sender;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ final class RequestBatch {
 
     /// The requests of this turn that are not in {@link #inFlight} yet.
     private int uncounted;
+
+    private @Nullable Sender sender;
+    private int writes;
+    private long bytes;
 
     /// Reused for each frame; the decoder copies the data that it keeps.
     private byte[] frame = new byte[4096];
@@ -55,11 +60,16 @@ final class RequestBatch {
     }
 
     /// Adds a request or a handshake, which is in flight from now on.
-    void add(Event.FromClient event) {
+    void add(Event.FromClient event, Sender from, boolean isWrite, int length) {
         if (events == null) {
             events = new ArrayDeque<>();
+            sender = from;
+            writes = 0;
+            bytes = 0;
         }
         events.add(event);
+        writes += isWrite ? 1 : 0;
+        bytes += length;
         if (countsEach) {
             inFlight.incrementAndGet();
         } else {
@@ -69,11 +79,12 @@ final class RequestBatch {
 
     void dispatch(Inbox inbox) {
         ArrayDeque<Event.FromClient> turn = events;
-        if (turn != null) {
+        if (turn != null && sender != null) {
             events = null;
             inFlight.addAndGet(uncounted);
             uncounted = 0;
-            inbox.postTurn(turn);
+            sender.account().onRequests(turn.size(), writes, bytes);
+            inbox.postTurn(turn, sender, atNanos);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.replica.Event;
+import io.quorate.transport.accounts.RequestScheduler.Sender;
 import io.quorate.transport.clients.statistics.CloseReason;
 
 /// Reads the requests of a session, frame by frame, while the global limits allow it. Runs on the connection's
@@ -46,8 +47,17 @@ record RequestReader(ClientListener listener) {
         OpCode operation = request.request().op();
         boolean late = connection.limits().begin(length, operation);
         connection.onRequest(request.request(), operation, request.xid(), length);
+        Sender sender = connection.account().sender();
+        sender.account().samplePath(request.request());
         Request effective = late ? new Request.Throttled(operation) : request.request();
-        connection.delivery().requestBatch().add(new Event.ClientRequest(connection.id(), request.xid(), effective));
+        connection
+                .delivery()
+                .requestBatch()
+                .add(
+                        new Event.ClientRequest(connection.id(), request.xid(), effective),
+                        sender,
+                        operation.kind() == OpCode.Kind.WRITE,
+                        length);
     }
 
     /// Whether the next request may proceed. If not, its connection is queued or closed.

@@ -1,5 +1,6 @@
 package io.quorate.transport.clients;
 
+import io.quorate.transport.accounts.ClientAccount;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,18 +67,31 @@ final class RequestThrottle {
     /// Whether connections with a request in flight must wait for its reply. That is so if the configured limit
     /// is exceeded, or if the actual or estimated size of the requests exceeds the memory limit.
     boolean isBusy() {
-        return isBusyWith(inFlight.get());
+        return isBusyWith(inFlight.get(), mediumBytes.get());
+    }
+
+    /// A client with a small part of the requests in flight may exceed the limits by a quarter. Otherwise one with many
+    /// connections would leave it one request per connection.
+    ///
+    /// @param ofConnection the requests of the asking connection, of which the account may not know all yet
+    boolean isBusyFor(ClientAccount account, int ofConnection) {
+        if (!isBusy()) {
+            return false;
+        }
+        int all = inFlight.get();
+        return Math.max(ofConnection, account.inFlight()) > all / 8
+                || isBusyWith(all - all / 5, mediumBytes.get() * 4 / 5);
     }
 
     /// Whether `more` requests could reach a limit on the number of requests in flight. With the throttle they always
     /// could, as other event loops add requests at the same time.
     boolean isNearLimit(int more) {
-        return limits.throttle() > 0 || isBusyWith(inFlight.get() + more);
+        return limits.throttle() > 0 || isBusyWith(inFlight.get() + more, mediumBytes.get());
     }
 
-    private boolean isBusyWith(int outstanding) {
+    private boolean isBusyWith(int outstanding, long bytes) {
         return outstanding > limits.outstanding()
-                || mediumBytes.get() > mediumLimit
+                || bytes > mediumLimit
                 || (outstanding > ALWAYS_ALLOWED_REQUESTS && outstanding * averageBytes > exchangesLimit);
     }
 

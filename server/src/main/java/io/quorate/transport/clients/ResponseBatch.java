@@ -8,12 +8,16 @@ import org.jspecify.annotations.Nullable;
 /// Messages that are sent together on one connection. The replica thread fills the batch, and then passes its
 /// ownership to the connection's event loop.
 final class ResponseBatch {
+    static final long NO_PAUSE = Long.MIN_VALUE;
+
     private final ClientConnection connection;
     private final long openedNanos;
     private final ArrayDeque<ServerMessage> messages;
     private @Nullable DisconnectReason closeReason;
     private String detail = "";
     private boolean onlyReplies = true;
+    private @Nullable String client;
+    private long pauseUntilNanos = NO_PAUSE;
 
     ResponseBatch(ClientConnection connection, long openedNanos, int expectedMessages) {
         this.messages = new ArrayDeque<>(Math.max(1, expectedMessages));
@@ -38,11 +42,30 @@ final class ResponseBatch {
         }
     }
 
+    void rename(String name) {
+        client = name;
+    }
+
+    /// The connection's new client; null if that stays the same.
+    @Nullable
+    String client() {
+        return client;
+    }
+
+    void pauseUntil(long nanos) {
+        pauseUntilNanos = nanos;
+        onlyReplies = false;
+    }
+
+    long pauseUntilNanos() {
+        return pauseUntilNanos;
+    }
+
     long openedNanos() {
         return openedNanos;
     }
 
-    /// Whether the batch has neither a watch notification nor a close. Those must not be delayed.
+    /// Whether the batch has no watch notification, pause or close. Those must not be delayed.
     boolean hasOnlyReplies() {
         return onlyReplies;
     }

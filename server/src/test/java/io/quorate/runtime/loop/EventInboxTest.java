@@ -8,6 +8,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.transport.accounts.ClientAccount;
+import io.quorate.transport.accounts.RequestScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,8 @@ final class EventInboxTest {
     private static final ConnectionId QUIET = new ConnectionId(2);
 
     private final EventInbox inbox = new EventInbox();
+    private final RequestScheduler.Sender sender =
+            new RequestScheduler.Sender(new ClientAccount("a"), Integer.MAX_VALUE);
 
     @Test
     void lightClientWaitsOneTurnPerOtherClient() {
@@ -28,11 +32,13 @@ final class EventInboxTest {
         }
         inbox.post(request(QUIET, 1));
 
-        assertThat(inbox.take(EventInbox.TURN_EVENTS + 1))
+        assertThat(take(RequestScheduler.TURN_EVENTS + 1))
                 .startsWith(request(LOUD, 1))
                 .endsWith(request(QUIET, 1));
-        assertThat(inbox.take(2))
-                .containsExactly(request(LOUD, EventInbox.TURN_EVENTS + 1), request(LOUD, EventInbox.TURN_EVENTS + 2));
+        assertThat(take(2))
+                .containsExactly(
+                        request(LOUD, RequestScheduler.TURN_EVENTS + 1),
+                        request(LOUD, RequestScheduler.TURN_EVENTS + 2));
     }
 
     @Test
@@ -40,10 +46,10 @@ final class EventInboxTest {
         for (int xid = 1; xid <= 100; xid++) {
             inbox.post(request(LOUD, xid));
         }
-        assertThat(inbox.take(10)).hasSize(10);
+        assertThat(take(10)).hasSize(10);
         inbox.post(request(QUIET, 1));
 
-        assertThat(inbox.take(EventInbox.TURN_EVENTS + 1)).contains(request(QUIET, 1));
+        assertThat(take(RequestScheduler.TURN_EVENTS + 1)).contains(request(QUIET, 1));
     }
 
     @Test
@@ -58,7 +64,7 @@ final class EventInboxTest {
         inbox.post(new Event.ClientDisconnected(LOUD));
 
         List<Event> heard = new ArrayList<>();
-        for (List<Event> some = inbox.take(7); !some.isEmpty(); some = inbox.take(7)) {
+        for (List<Event> some = take(7); !some.isEmpty(); some = take(7)) {
             heard.addAll(some);
         }
         assertThat(heard).hasSize(41).containsSubsequence(said);
@@ -66,12 +72,12 @@ final class EventInboxTest {
 
     @Test
     void aTurnFollowsTheQueuedEventsOfItsConnection() {
-        inbox.postTurn(new ArrayDeque<>(List.of(request(LOUD, 1), request(LOUD, 2))));
-        assertThat(inbox.take(1)).containsExactly(request(LOUD, 1));
-        inbox.postTurn(new ArrayDeque<>(List.of(request(QUIET, 1))));
-        inbox.postTurn(new ArrayDeque<>(List.of(request(LOUD, 3))));
+        postTurn(new ArrayDeque<>(List.of(request(LOUD, 1), request(LOUD, 2))));
+        assertThat(take(1)).containsExactly(request(LOUD, 1));
+        postTurn(new ArrayDeque<>(List.of(request(QUIET, 1))));
+        postTurn(new ArrayDeque<>(List.of(request(LOUD, 3))));
 
-        assertThat(inbox.take(10)).containsExactly(request(LOUD, 2), request(LOUD, 3), request(QUIET, 1));
+        assertThat(take(10)).containsExactly(request(LOUD, 2), request(LOUD, 3), request(QUIET, 1));
         assertThat(inbox.hasMore(true)).isFalse();
     }
 
@@ -81,9 +87,9 @@ final class EventInboxTest {
         inbox.post(List.of(request(LOUD, 1), request(LOUD, 2)));
         inbox.postLast(new Event.ClientDisconnected(LOUD), () -> returned.add("room"));
 
-        assertThat(inbox.take(1)).hasSize(1);
+        assertThat(take(1)).hasSize(1);
         assertThat(returned).isEmpty();
-        assertThat(inbox.take(2)).containsExactly(request(LOUD, 2), new Event.ClientDisconnected(LOUD));
+        assertThat(take(2)).containsExactly(request(LOUD, 2), new Event.ClientDisconnected(LOUD));
         assertThat(returned).hasSize(1);
     }
 
@@ -97,7 +103,7 @@ final class EventInboxTest {
         inbox.post(lost);
         inbox.postWithoutBlocking(flushed);
 
-        assertThat(inbox.take(1)).containsExactly(lost, flushed, request(LOUD, 1));
+        assertThat(take(1)).containsExactly(lost, flushed, request(LOUD, 1));
     }
 
     @Test
@@ -109,7 +115,7 @@ final class EventInboxTest {
         inbox.post(together);
 
         assertThat(rings).hasSize(1);
-        assertThat(inbox.take(1)).containsExactly(together.get(0), together.get(2), together.get(1));
+        assertThat(take(1)).containsExactly(together.get(0), together.get(2), together.get(1));
     }
 
     @Test
@@ -118,8 +124,8 @@ final class EventInboxTest {
         inbox.close();
         inbox.post(request(LOUD, 2));
 
-        assertThat(inbox.take(10)).containsExactly(request(LOUD, 1));
-        assertThat(inbox.take(10)).isEmpty();
+        assertThat(take(10)).containsExactly(request(LOUD, 1));
+        assertThat(take(10)).isEmpty();
         assertThat(inbox.hasMore(true)).isFalse();
     }
 
@@ -131,13 +137,13 @@ final class EventInboxTest {
         inbox.post(request(LOUD, 2));
         assertThat(rings).hasSize(1);
 
-        assertThat(inbox.take(1)).hasSize(1);
+        assertThat(take(1)).hasSize(1);
         assertThat(inbox.hasMore(true)).isTrue();
-        assertThat(inbox.take(1)).hasSize(1);
+        assertThat(take(1)).hasSize(1);
         inbox.post(request(LOUD, 3));
         assertThat(rings).hasSize(1);
 
-        assertThat(inbox.take(1)).hasSize(1);
+        assertThat(take(1)).hasSize(1);
         assertThat(inbox.hasMore(true)).isFalse();
         inbox.post(request(LOUD, 4));
         assertThat(rings).hasSize(2);
@@ -148,21 +154,19 @@ final class EventInboxTest {
         for (int xid = 1; xid <= 16 * 1024 + 1; xid++) {
             inbox.post(request(LOUD, xid));
         }
-        assertThat(inbox.take(Integer.MAX_VALUE)).hasSize(16 * 1024 + 1);
+        int taken = 0;
+        while (inbox.hasMore(true)) {
+            taken += take(1000).size();
+        }
+        assertThat(taken).isEqualTo(16 * 1024 + 1);
     }
 
-    @Test
-    void cheapEventsGetLargerBatches() {
-        BatchSizer pace = new BatchSizer();
-        assertThat(pace.events()).isEqualTo(BatchSizer.MAX_EVENTS);
-        for (int i = 0; i < 50; i++) {
-            pace.recordBatch(10, 10 * 1_000_000);
-        }
-        assertThat(pace.events()).isOne();
-        for (int i = 0; i < 50; i++) {
-            pace.recordBatch(1000, 1000 * 500);
-        }
-        assertThat(pace.events()).isEqualTo(BatchSizer.MAX_EVENTS);
+    private List<Event> take(int max) {
+        return inbox.take(max).events();
+    }
+
+    private void postTurn(ArrayDeque<Event.FromClient> events) {
+        inbox.postTurn(events, sender, System.nanoTime());
     }
 
     private static Event.ClientRequest request(ConnectionId connection, int xid) {

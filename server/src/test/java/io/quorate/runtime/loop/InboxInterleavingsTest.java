@@ -12,6 +12,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.runtime.disk.Mailbox;
+import io.quorate.transport.accounts.ClientAccount;
+import io.quorate.transport.accounts.RequestScheduler.Sender;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +43,10 @@ final class InboxInterleavingsTest {
 
             concurrently(
                     () -> {
-                        inbox.postTurn(new ArrayDeque<>(List.of(request(1), request(2))));
+                        inbox.postTurn(
+                                new ArrayDeque<>(List.of(request(1), request(2))),
+                                new Sender(new ClientAccount("a"), 30_000),
+                                System.nanoTime());
                         inbox.postLast(last, drained::incrementAndGet);
                     },
                     () -> inbox.postWithoutBlocking(flushed),
@@ -87,8 +92,8 @@ final class InboxInterleavingsTest {
     void aWakeUpThatIsDecidedWithoutTheLockIsFound(@TempDir Path scratch) throws Exception {
         new Fault(
                         EventInbox.class,
-                        "wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents > 0);",
-                        "boolean more = !serverEvents.isEmpty() || (ofClients && clientEvents > 0);"
+                        "wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents.size() > 0);",
+                        "boolean more = !serverEvents.isEmpty() || (ofClients && clientEvents.size() > 0);"
                                 + " lock.unlock(); lock.lock(); wakeUpPending = more;")
                 .assertFoundBy(getClass(), "requestsThatWaitForTheDiskAreTakenAfterItsNextFlush", scratch);
     }
@@ -99,7 +104,7 @@ final class InboxInterleavingsTest {
         Runnable iteration = new Runnable() {
             @Override
             public void run() {
-                inbox.take(takesRequests.getAsBoolean() ? 1 : 0).forEach(replica);
+                inbox.take(takesRequests.getAsBoolean() ? 1 : 0).events().forEach(replica);
                 if (inbox.hasMore(takesRequests.getAsBoolean())) {
                     loop.execute(this);
                 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
 import io.quorate.transport.TestLimits;
+import io.quorate.transport.accounts.ClientAccount;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -65,6 +66,19 @@ class RequestThrottleTest {
     }
 
     @Test
+    void aClientThatFillsTheLimitDoesNotStopThePipelineOfAnother() {
+        RequestThrottle requestThrottle = requestThrottle(TestLimits.of("globalOutstandingLimit=100"), 200);
+        ClientAccount noisy = new ClientAccount("noisy");
+        noisy.addInFlight(100);
+        inFlight.set(110);
+
+        assertThat(requestThrottle.isBusyFor(noisy, 2)).isTrue();
+        assertThat(requestThrottle.isBusyFor(new ClientAccount("quiet"), 10)).isFalse();
+        inFlight.set(126);
+        assertThat(requestThrottle.isBusyFor(new ClientAccount("quiet"), 10)).isTrue();
+    }
+
+    @Test
     void aLowerConfiguredLimitApplies() {
         assertLimit(requestThrottle(TestLimits.of("globalOutstandingLimit=10"), 200), 10, 1);
     }
@@ -88,7 +102,8 @@ class RequestThrottleTest {
             var configured = TestLimits.perConnection(limit == 32 ? 1000 : limit);
             ConnectionLimits connection = new ConnectionLimits(requestThrottle(configured, 200));
 
-            assertThat(IntStream.of(limit - 1, limit, limit / 2 + 1, limit / 2).mapToObj(connection::allowsMore))
+            assertThat(IntStream.of(limit - 1, limit, limit / 2 + 1, limit / 2)
+                            .mapToObj(count -> connection.allowsMore(count, new ClientAccount("a"))))
                     .containsExactly(true, false, false, true);
         }
     }

@@ -34,6 +34,7 @@ public final class Simulation {
     private final Clients clients;
     private final List<ReadOnlyClient> readers = new ArrayList<>();
     private final ReconfigRequests changes;
+    private final Operator operator;
 
     private Simulation(Plan plan) {
         this.plan = plan;
@@ -41,9 +42,8 @@ public final class Simulation {
         checked = new CheckedWorld(plan.setting(), randomStreams);
         world = checked.world();
         faults = checked.faults();
-        changes = new ReconfigRequests(
-                new Operator(checked.environment(), world.operatorView(), randomStreams.stream("operator")),
-                world::leaderId);
+        operator = new Operator(checked.environment(), world.operatorView(), randomStreams.stream("operator"));
+        changes = new ReconfigRequests(operator, world::leaderId);
         clients = new Clients(plan.clients(), checked.environment(), randomStreams);
         for (int i = 1; plan.setting().service().readOnlyMode() && i <= READ_ONLY_CLIENTS; i++) {
             readers.add(new ReadOnlyClient(i, checked.environment(), randomStreams.stream("reader " + i)));
@@ -155,6 +155,7 @@ public final class Simulation {
                         first,
                         action.arguments().stream().skip(1).map(Long::intValue).toList());
             case MEMORY_LIMIT -> faults.setMemoryLimit(first, action.argument(1));
+            case LIMIT -> operator.limit(first);
             case GROW -> clients.grow(first, action.argument(1));
             case PURGE -> faults.purge(first, action.number(1));
             case PIPELINE -> clients.pipeline(first, action.argument(1));

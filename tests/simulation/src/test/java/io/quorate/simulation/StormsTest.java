@@ -63,6 +63,7 @@ class StormsTest {
             "memory: write refused",
             "proposal dropped",
             "half-open connection",
+            "connection paused by a limit",
             "stopped by a disk error",
             "storage work during a snapshot",
             "client sessions created",

@@ -54,6 +54,7 @@ public enum CloseReason {
             case AUTH_MISSING -> AUTH_MISSING;
             case WRONG_ENSEMBLE -> WRONG_ENSEMBLE;
             case MEMORY -> MEMORY;
+            case REFUSED -> OPERATOR;
         };
     }
 

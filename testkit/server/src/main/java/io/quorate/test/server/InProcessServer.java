@@ -305,6 +305,12 @@ final class InProcessServer {
             case Effect.Report ignored -> {
                 // The test server does not log the reports for operators.
             }
+            case Effect.NameClient ignored -> {
+                // The test server keeps no accounts.
+            }
+            case Effect.PauseReading ignored -> {
+                // It has no command to set a limit either.
+            }
             case Effect.EvaluateSaslToken token -> Objects.requireNonNull(sasl).evaluate(token);
             case Effect.EndSaslExchange(var connection) ->
                 Objects.requireNonNull(sasl).end(connection);

@@ -279,6 +279,8 @@ public final class ZabChecker implements SimulationListener {
                     Effect.CloseConnection _,
                     Effect.EvaluateSaslToken _,
                     Effect.EndSaslExchange _,
+                    Effect.NameClient _,
+                    Effect.PauseReading _,
                     Effect.AcceptLearners _,
                     Effect.AcceptObservers _,
                     Effect.SendSnapshot _,

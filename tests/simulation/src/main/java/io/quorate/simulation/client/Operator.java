@@ -2,26 +2,32 @@ package io.quorate.simulation.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
+import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.replica.fairness.ClientRule;
 import io.quorate.simulation.world.OperatorView;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A super user that reconfigures the ensemble. Opens a session on a random server for each change, and retries
-/// on other servers until it gets a reply.
+/// A super user that reconfigures the ensemble or limits clients. Opens a session on a random server for each change,
+/// and retries on other servers until it gets a reply.
 public final class Operator {
     /// The operator's client number.
     private static final int NUMBER = 0;
 
     private static final int ATTEMPTS = 5;
+    private static final int MAX_CLIENTS = 12;
     private static final int TIMEOUT_TICKS = 10;
     private static final int SESSION_TICKS = 5;
     private static final String CONFIG = "/zookeeper/config";
@@ -46,13 +52,27 @@ public final class Operator {
         new Attempt(wanted, ATTEMPTS).begin();
     }
 
+    /// Limits all clients by their addresses.
+    public void limit(int perSecond) {
+        List<ClientRule> rules = IntStream.rangeClosed(1, MAX_CLIENTS)
+                .mapToObj(client -> new ClientRule(ClientRule.Action.LIMIT, "ip:10.0.0." + client, perSecond, 0, 0))
+                .toList();
+        List<Request> creates =
+                List.of(create(ZnodePath.CLIENT_RULES, new byte[0]), create(ClientRule.PATH, ClientRule.encode(rules)));
+        new Attempt(() -> new Request.Multi(OpCode.MULTI, creates), ATTEMPTS).begin();
+    }
+
+    private static Request create(String path, byte[] data) {
+        return new Request.Create(OpCode.CREATE, path, data, List.copyOf(Acl.READ_ONLY), 0, 0);
+    }
+
     private final class Attempt implements RecordedConnection.Listener {
-        private final Supplier<Request.Reconfig> wanted;
+        private final Supplier<? extends Request> wanted;
         private final int attemptsLeft;
         private int xid;
         private boolean done;
 
-        Attempt(Supplier<Request.Reconfig> wanted, int attemptsLeft) {
+        Attempt(Supplier<? extends Request> wanted, int attemptsLeft) {
             this.wanted = wanted;
             this.attemptsLeft = attemptsLeft;
         }
@@ -88,7 +108,7 @@ public final class Operator {
 
         @Override
         public void onReply(RecordedConnection line, @Nullable Request request, ServerMessage.Reply reply) {
-            if (request instanceof Request.Reconfig) {
+            if (request instanceof Request.Reconfig || request instanceof Request.Multi) {
                 done = true;
                 world.counters().count(CounterNames.answered(request, reply.error()));
             }

@@ -73,6 +73,8 @@ public enum ActionType {
     /// Sets the memory limit for the next start of the server; 0 for none.
     MEMORY_LIMIT("server bytes"),
     PURGE("server snapshots"),
+    /// An operator limits every client to this many requests per second, for the rest of the run.
+    LIMIT("rate"),
     OPERATE("client choice"),
     /// The client sends several requests without waiting.
     PIPELINE("client choice"),

@@ -27,7 +27,7 @@ public final class BadDays {
     public static boolean isMild(Plan plan) {
         return isBadDay(plan)
                 && plan.actions().stream().allMatch(action -> switch (action.actionType()) {
-                    case START, REPAIR_DISK -> true;
+                    case START, LIMIT, REPAIR_DISK -> true;
                     case FREEZE -> action.argument(1) <= SHORT_PAUSE_MILLIS;
                     case SLOW_DISK -> isRepairedSoon(plan, action.atMillis());
                     default -> false;
@@ -57,6 +57,9 @@ public final class BadDays {
                 case 2 -> hangDisk(builder, at);
                 default -> loseServer(builder, at);
             };
+        }
+        if (random.nextInt(3) == 0) {
+            builder.add(CALM_START_MILLIS / 2, ActionType.LIMIT, 1);
         }
         return new Plan(seed, builder.setting, 0, DAY_MILLIS, builder.actions());
     }

@@ -148,6 +148,10 @@ public final class StormGenerator {
             MembershipChanges.endWithAbandonedChange(builder);
         }
         ClientLoad.addAroundFaults(builder, streams.stream("load"));
+        RandomGenerator limits = streams.stream("limits");
+        if (limits.nextInt(6) == 0) {
+            builder.add(limits.nextLong(builder.millis() / 2), ActionType.LIMIT, pick(limits, 1, 3, 20));
+        }
         return new Plan(seed, builder.setting, builder.clients, builder.millis(), builder.actions());
     }
 

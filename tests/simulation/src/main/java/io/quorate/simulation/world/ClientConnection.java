@@ -104,6 +104,10 @@ final class ClientConnection implements ClientNetwork.Connection {
         });
     }
 
+    void pause(long untilNanos) {
+        up.delayUntil(untilNanos);
+    }
+
     void closeFromServer() {
         down.finish(this::lost);
     }

@@ -120,6 +120,14 @@ final class ProcessConnections {
         }
     }
 
+    void pause(ConnectionId connection, long untilNanos) {
+        ClientConnection wire = clients.get(connection);
+        if (wire != null) {
+            world.count("connection paused by a limit");
+            wire.pause(untilNanos);
+        }
+    }
+
     void closeClient(ConnectionId connection) {
         ClientConnection wire = clients.remove(connection);
         if (wire != null) {

@@ -442,8 +442,10 @@ final class ServerProcess {
                         .put(
                                 Machine.DATA.resolve("version-2").resolve(ProgressFile.NAME),
                                 ProgressFile.contentOf(progress));
-            case Effect.Report _ -> {
-                // Only for the log.
+            case Effect.PauseReading(var connection, long untilNanos) ->
+                connections.pause(connection, machine.clock().worldNanos(untilNanos));
+            case Effect.Report _, Effect.NameClient _ -> {
+                // Only for logs and statistics.
             }
         }
     }

@@ -1,0 +1,179 @@
+package io.quorate.replica.clients;
+
+import io.quorate.model.SessionId;
+import io.quorate.replica.DisconnectReason;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.fairness.ClientNames;
+import io.quorate.replica.fairness.ClientRule;
+import io.quorate.replica.fairness.ClientRule.Action;
+import io.quorate.replica.fairness.FairQueue;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.tree.Znode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the operator's {@link ClientRule rules} to the clients of this server, except its own connections.
+///
+/// A request beyond a limit is served, and then its connection pauses. So a limited client's requests wait in its own
+/// memory, and take nothing of the server's limits on requests in flight.
+final class RuleEnforcer {
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MAX_REFUSED_SESSIONS = 10_000;
+
+    private static final class Enforced {
+        final ClientRule rule;
+        long count;
+
+        /// Until when the requests so far use up the rate. Up to a second of unused rate allows a burst.
+        long usedUntilNanos = Long.MIN_VALUE;
+
+        Enforced(ClientRule rule) {
+            this.rule = rule;
+        }
+    }
+
+    private final ServerContext context;
+    private final ReplicaClock clock;
+    private final ConnectedClients clients;
+    private final Consumer<SessionId> sessionCloser;
+
+    private Map<ClientRule, Enforced> rules = Map.of();
+    private final Map<String, List<Enforced>> byClient = new HashMap<>();
+
+    /// A login follows the handshake. Without this, each attempt to reconnect would keep such a session alive.
+    private final LinkedHashMap<SessionId, String> refusedSessions = new LinkedHashMap<>();
+
+    private long loadedZxid;
+    private long nextEndMillis = Long.MAX_VALUE;
+
+    RuleEnforcer(ServerContext context, ConnectedClients clients, Consumer<SessionId> sessionCloser) {
+        this.context = context;
+        this.clients = clients;
+        this.sessionCloser = sessionCloser;
+        clock = context.clock();
+    }
+
+    /// Adopts changed rules. Only while serving, as the tree may be uncommitted otherwise.
+    void refresh() {
+        Znode znode = context.history().tree().find(ClientRule.PATH);
+        long zxid = znode == null ? 0 : znode.storedStat().mzxid();
+        if (zxid == loadedZxid && clock.wallMillis() < nextEndMillis) {
+            return;
+        }
+        loadedZxid = zxid;
+        Map<ClientRule, Enforced> former = rules;
+        load(former);
+        for (Client client : clients.all()) {
+            Enforced close = client.isInternal() ? null : find(clients.nameOf(client), Action.CLOSE);
+            if (close != null && !former.containsKey(close.rule) && client.isOpen()) {
+                close.count++;
+                sessionCloser.accept(client.session());
+            }
+            closeIfRefused(client);
+        }
+    }
+
+    private void load(Map<ClientRule, Enforced> former) {
+        rules = new LinkedHashMap<>();
+        byClient.clear();
+        nextEndMillis = Long.MAX_VALUE;
+        for (ClientRule rule : ClientRule.in(context.history().tree())) {
+            Enforced enforced = former.getOrDefault(rule, new Enforced(rule));
+            if (!rule.hasEnded(clock.wallMillis()) && rules.putIfAbsent(rule, enforced) == null) {
+                byClient.computeIfAbsent(rule.client(), ignored -> new ArrayList<>())
+                        .add(enforced);
+                nextEndMillis = rule.untilMillis() == 0 ? nextEndMillis : Math.min(nextEndMillis, rule.untilMillis());
+            }
+        }
+        refusedSessions.values().removeIf(name -> find(name, Action.REFUSE) == null);
+    }
+
+    private @Nullable Enforced find(@Nullable String client, Action action) {
+        for (Enforced enforced : byClient.getOrDefault(client, List.of())) {
+            if (enforced.rule.action() == action) {
+                return enforced;
+            }
+        }
+        return null;
+    }
+
+    /// Closes the connection of a refused client before it creates or resumes a session, and returns whether it did.
+    boolean rejects(Event.ClientHandshake handshake) {
+        if (byClient.isEmpty() || handshake.internal()) {
+            return false;
+        }
+        String name = refusedSessions.get(handshake.request().session());
+        if (name == null) {
+            var auth = context.settings().auth();
+            var certificate = auth.identitiesOf(handshake.subject());
+            name = certificate.isEmpty()
+                    ? ClientNames.ofAddress(handshake.address())
+                    : ClientNames.of(certificate, auth);
+        }
+        Enforced refusal = find(name, Action.REFUSE);
+        if (refusal != null) {
+            refusal.count++;
+            context.outbox()
+                    .emit(new Effect.CloseConnection(
+                            handshake.connection(), DisconnectReason.REFUSED, name + " is refused"));
+        }
+        return refusal != null;
+    }
+
+    /// Call when the client's name may have changed.
+    void closeIfRefused(@Nullable Client client) {
+        if (byClient.isEmpty() || client == null || client.isInternal() || !clients.isConnected(client)) {
+            return;
+        }
+        Enforced refusal = find(clients.nameOf(client), Action.REFUSE);
+        if (refusal != null) {
+            refusal.count++;
+            refusedSessions.put(client.session(), refusal.rule.client());
+            if (refusedSessions.size() > MAX_REFUSED_SESSIONS) {
+                refusedSessions.pollFirstEntry();
+            }
+            clients.refuse(client, DisconnectReason.REFUSED, refusal.rule.client() + " is refused");
+        }
+    }
+
+    /// Counts a request or a handshake against the client's limits.
+    void count(@Nullable Client client) {
+        if (byClient.isEmpty() || client == null || client.isInternal()) {
+            return;
+        }
+        for (Enforced enforced : byClient.getOrDefault(clients.nameOf(client), List.of())) {
+            if (enforced.rule.perSecond() > 0) {
+                count(client, enforced);
+            }
+        }
+    }
+
+    private void count(Client client, Enforced limit) {
+        long now = clock.nowNanos();
+        long next = Math.max(limit.usedUntilNanos, now - SECOND_NANOS) + SECOND_NANOS / limit.rule.perSecond();
+        if (next <= now) {
+            limit.usedUntilNanos = next;
+            return;
+        }
+        limit.count++;
+        if (limit.rule.action() == Action.LIMIT) {
+            long pauseNanos = Math.min(next - now, FairQueue.maxDelayNanos(client.timeoutMillis()));
+            limit.usedUntilNanos = Math.max(limit.usedUntilNanos, now + pauseNanos);
+            context.outbox().emit(new Effect.PauseReading(client.connection(), now + pauseNanos));
+        }
+    }
+
+    Map<ClientRule, Long> counts() {
+        Map<ClientRule, Long> counts = new LinkedHashMap<>();
+        rules.forEach((rule, enforced) -> counts.put(rule, enforced.count));
+        return counts;
+    }
+}

@@ -11,6 +11,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.replica.fairness.ClientRule;
 import io.quorate.replica.fairness.ClientRule.Action;
 import java.util.ArrayList;

@@ -35,8 +35,11 @@ final class HotPaths {
         Map<String, Long> counts() {
             Map<String, Long> counts = paths.counts();
             // The count of a single path is more exact than that of its subtree.
-            subtrees.busySubtrees()
-                    .forEach((root, count) -> counts.merge(root, count, (own, all) -> all > 2 * own ? all : own));
+            subtrees.busySubtrees().forEach((root, count) -> {
+                if (count > 2 * counts.getOrDefault(root, 1L)) {
+                    counts.put(root, count);
+                }
+            });
             return counts;
         }
     }

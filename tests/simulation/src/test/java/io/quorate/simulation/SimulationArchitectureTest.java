@@ -43,8 +43,15 @@ class SimulationArchitectureTest {
 
     @Test
     void clientsDoNotLookIntoServers() {
-        // Operators need the configuration types.
-        assertImportsOnly("client", "model", "protocol", "zab.quorum", "simulation.world", "simulation.history");
+        // Operators need the types of configurations and rules.
+        assertImportsOnly(
+                "client",
+                "model",
+                "protocol",
+                "zab.quorum",
+                "replica.fairness",
+                "simulation.world",
+                "simulation.history");
     }
 
     @Test

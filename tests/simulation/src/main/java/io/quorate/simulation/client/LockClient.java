@@ -33,7 +33,7 @@ public final class LockClient implements RecordedConnection.Listener {
     }
 
     /// Other clients have lower numbers.
-    private static final int FIRST_NUMBER = 200;
+    static final int FIRST_NUMBER = 200;
 
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
     private static final String LOCK = "/lock";

@@ -55,6 +55,7 @@ public final class Operator {
     /// Limits all clients by their addresses.
     public void limit(int perSecond) {
         List<ClientRule> rules = IntStream.rangeClosed(1, MAX_CLIENTS)
+                .flatMap(client -> IntStream.of(client, LockClient.FIRST_NUMBER + client))
                 .mapToObj(client -> new ClientRule(ClientRule.Action.LIMIT, "ip:10.0.0." + client, perSecond, 0, 0))
                 .toList();
         List<Request> creates =

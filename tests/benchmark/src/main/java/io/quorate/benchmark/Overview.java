@@ -141,6 +141,7 @@ final class Overview {
                         """, table("median, ms", LATENCY), table("p99.9, ms", with(P999, LATENCY)))
                 + CoresTable.of(summary, origin)
                 + FailoverTable.of(summary, origin)
+                + NoisyClientTable.of(summary, origin)
                 + section("Lock and registry", """
                         Our recipes on Quorate, and Curator on ZooKeeper; three servers. 100 contenders pass one lock on. In a registry of
                         1,000 instances with 50 consumers, a tenth of the instances restart at once.

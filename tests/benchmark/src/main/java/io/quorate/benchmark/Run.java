@@ -119,7 +119,7 @@ final class Run {
                 "  round %-2d %-10s",
                 round, Summary.displayName(deployment.candidate().name())));
         outcome.figures().entrySet().stream()
-                .limit(outcome.figures().containsKey(Quantity.FAILED_WRITES) ? 3 : 2)
+                .limit(outcome.figures().keySet().stream().anyMatch(Quantity::isCount) ? Long.MAX_VALUE : 2)
                 .forEach(figure -> line.append(String.format(
                         " %12s %s", Summary.number(figure.getValue(), figure.getKey()), figure.getKey())));
         progress.println(line);

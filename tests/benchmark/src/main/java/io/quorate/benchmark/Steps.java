@@ -19,6 +19,7 @@ import io.quorate.benchmark.workload.ClientLayout;
 import io.quorate.benchmark.workload.FixedRateLoad;
 import io.quorate.benchmark.workload.LeaderFault;
 import io.quorate.benchmark.workload.Memory;
+import io.quorate.benchmark.workload.NoisyClient;
 import io.quorate.benchmark.workload.Recipe;
 import io.quorate.benchmark.workload.Restart;
 import io.quorate.benchmark.workload.Sessions;
@@ -90,6 +91,11 @@ final class Steps {
             new Step("sessions-20", new Sessions(20)),
             new Step("ensemble-set-30x20-spread", load(SET, 30, 20, ENSEMBLE, SPREAD)),
             new Step("ensemble-set-1-follower", load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
+            new Step("noisy-none", NoisyClient.NONE),
+            new Step("noisy-lists", NoisyClient.LISTS),
+            new Step("noisy-large-writes", NoisyClient.LARGE_WRITES),
+            new Step("noisy-pipeline", NoisyClient.PIPELINE),
+            new Step("noisy-sessions", NoisyClient.SESSIONS),
             new Step("heap-znode", Memory.HEAP_PER_ZNODE));
 
     static final List<Step> ALL =

@@ -146,6 +146,9 @@ record Summary(List<String> candidates, List<Sample> samples) {
     }
 
     static String number(double value, Quantity quantity) {
+        if (quantity == Quantity.NAMED && Double.isInfinite(value)) {
+            return "never";
+        }
         return quantity.isCount() && value == Math.rint(value) ? Long.toString((long) value) : number(value);
     }
 

@@ -26,7 +26,7 @@ final class EnsembleLayout {
             "syncLimit=5",
             "maxClientCnxns=0",
             "clientPortAddress=" + HOST,
-            "4lw.commands.whitelist=srvr,mntr");
+            "4lw.commands.whitelist=srvr,mntr,cond");
 
     final List<Server> servers = new ArrayList<>();
 

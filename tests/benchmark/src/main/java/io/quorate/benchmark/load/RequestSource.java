@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /// The sequence of requests of one connection. Used by one thread.
 public interface RequestSource {
     /// The maximum size of a request with its length prefix. {@link #next} always has this much room.
-    int MAX_FRAME_BYTES = 128 * 1024;
+    int MAX_FRAME_BYTES = 512 * 1024;
 
     /// Appends the next request to `out`, length first.
     ///

@@ -3,7 +3,7 @@ package io.quorate.benchmark.load;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.concurrent.Callable;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
@@ -14,13 +14,13 @@ public final class SessionChurn {
     private SessionChurn() {}
 
     /// Blocks for about `nanos`. Each client opens at least one session, and each session counts as one operation.
-    public static LoadStats run(Endpoint server, int clients, long nanos) throws IOException {
+    public static LoadStats run(List<Endpoint> servers, int clients, long nanos) throws IOException {
         long end = System.nanoTime() + nanos;
-        Callable<LoadStats> client = () -> repeatUntil(end, server);
         try (var threads = Executors.newFixedThreadPool(clients)) {
             var running = new ArrayList<Future<LoadStats>>();
             for (int i = 0; i < clients; i++) {
-                running.add(threads.submit(client));
+                Endpoint server = servers.get(i % servers.size());
+                running.add(threads.submit(() -> repeatUntil(end, server)));
             }
             return Generator.sum(running);
         }

@@ -10,6 +10,7 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -61,6 +62,17 @@ public final class Znodes {
                 new Request.Watchable(OpCode.GET_DATA, path, false),
                 Arrays.copyOf(body, body.length - STAT_BYTES),
                 body.length);
+    }
+
+    /// Checks the number of children and the size of the reply, as the order differs between servers.
+    public static Repeated.Exchange list(String parent, List<String> paths) {
+        int bytes = paths.stream()
+                .mapToInt(path -> Integer.BYTES + path.length() - parent.length() - 1)
+                .sum();
+        return new Repeated.Exchange(
+                new Request.Watchable(OpCode.GET_CHILDREN, parent, false),
+                ByteBuffer.allocate(Integer.BYTES).putInt(paths.size()).array(),
+                Integer.BYTES + bytes);
     }
 
     /// @param bytes the size of the data

@@ -6,10 +6,11 @@ import java.time.Duration;
 /// Clients that stay connected, and can be measured many times.
 interface Scenario extends AutoCloseable {
     /// @param duration the length of the measurement, unless the scenario has its own
-    Measurement measure(Duration duration) throws Exception;
+    /// @return the result, which is sent as JSON
+    Record measure(Duration duration) throws Exception;
 
     @Override
-    void close();
+    default void close() {}
 
     /// The CPU time of this process so far, without that of the calling thread, which only waits and verifies.
     static long clientsCpuNanos() {

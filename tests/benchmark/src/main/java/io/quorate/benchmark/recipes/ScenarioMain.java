@@ -3,16 +3,19 @@ package io.quorate.benchmark.recipes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorate.benchmark.load.Endpoint;
+import io.quorate.benchmark.load.QuietClient;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
 /// The process of a {@link Scenario}, which a {@link ScenarioProcess} controls.
 ///
-/// The arguments are a {@link Library}, the servers with commas between them, and either `lock CONTENDERS` or
-/// `registry INSTANCES CONSUMERS`. Each line of input is a duration in milliseconds, and is answered by a line with a
-/// {@link Measurement}.
+/// The arguments are a {@link Library}, the servers with commas between them, and `lock CONTENDERS`,
+/// `registry INSTANCES CONSUMERS`, or `quiet` for a {@link QuietClient}, which uses no library. Each line of input is a
+/// duration in milliseconds, and is answered by a line with the result.
 public final class ScenarioMain {
     /// Distinguishes replies from the output of the JVM's own options.
     static final String REPLY = "reply ";
@@ -26,7 +29,7 @@ public final class ScenarioMain {
             System.out.println(REPLY + "ready");
             var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
             for (String line = input.readLine(); line != null; line = input.readLine()) {
-                Measurement measurement = scenario.measure(Duration.ofMillis(Long.parseLong(line)));
+                Record measurement = scenario.measure(Duration.ofMillis(Long.parseLong(line)));
                 System.out.println(REPLY + JSON.writeValueAsString(measurement));
             }
         } catch (Exception | AssertionError e) {
@@ -38,6 +41,13 @@ public final class ScenarioMain {
 
     private static Scenario scenario(List<String> arguments) throws Exception {
         List<String> servers = List.of(arguments.get(1).split(",", -1));
+        if (arguments.get(2).equals("quiet")) {
+            List<Endpoint> endpoints = servers.stream()
+                    .map(server -> server.split(":", -1))
+                    .map(parts -> Endpoint.plain(new InetSocketAddress(parts[0], Integer.parseInt(parts[1]))))
+                    .toList();
+            return duration -> QuietClient.run(endpoints, duration);
+        }
         RecipeClient.Connector connector = Library.valueOf(arguments.getFirst()).connector(servers);
         int size = Integer.parseInt(arguments.get(3));
         return arguments.get(2).equals("lock")

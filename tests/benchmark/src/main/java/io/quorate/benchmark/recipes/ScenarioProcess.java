@@ -64,11 +64,21 @@ public final class ScenarioProcess implements AutoCloseable {
 
     /// @param duration the length of the measurement, unless the scenario has its own
     public Measurement measure(Duration duration) throws IOException {
+        begin(duration);
+        return result(Measurement.class);
+    }
+
+    /// Starts a measurement and does not wait.
+    public void begin(Duration duration) throws IOException {
         if (process.isAlive()) {
             input.write(duration.toMillis() + "\n");
             input.flush();
         }
-        return ScenarioMain.JSON.readValue(reply(), Measurement.class);
+    }
+
+    /// Waits for the end of the measurement.
+    public <T> T result(Class<T> type) throws IOException {
+        return ScenarioMain.JSON.readValue(reply(), type);
     }
 
     private String reply() throws IOException {

@@ -32,6 +32,14 @@ public enum Quantity {
     CUT_OFF("clients cut off", "Clients cut off when the leader fails"),
     /// Each counts once, however many attempts it needed.
     FAILED_WRITES("writes failed", "Writes that fail when the leader fails"),
+    READ_P50("read p50 ms", "Median latency of a quiet client's reads, ms"),
+    READ_P99("read p99 ms", "p99 latency of a quiet client's reads, ms"),
+    WRITE_P50("write p50 ms", "Median latency of a quiet client's writes, ms"),
+    WRITE_P99("write p99 ms", "p99 latency of a quiet client's writes, ms"),
+    DISCONNECTS("disconnects", "Disconnects of a quiet client"),
+    LOST_SESSIONS("sessions lost", "Sessions that a quiet client loses"),
+    /// Infinite if the measurement ends first.
+    NAMED("s until named", "Time until a condition names the noisy client, s"),
     HEAP("live heap B each", "Live heap, bytes"),
     RESIDENT("RSS MB each", "Resident memory (RSS) of a server, MB"),
     /// Divides each shared page among the processes that map it.
@@ -47,7 +55,7 @@ public enum Quantity {
 
     /// Whether the quantity counts things, so that it needs no decimals.
     public boolean isCount() {
-        return this == CUT_OFF || this == FAILED_WRITES;
+        return this == CUT_OFF || this == FAILED_WRITES || this == DISCONNECTS || this == LOST_SESSIONS;
     }
 
     /// The heading on a page. Result files use the short text.

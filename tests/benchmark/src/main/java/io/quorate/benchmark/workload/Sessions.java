@@ -8,6 +8,7 @@ import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.SessionChurn;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /// Clients repeatedly connect to a standalone server, open a session, close it and disconnect.
 public record Sessions(int clients) implements Workload {
@@ -26,7 +27,7 @@ public record Sessions(int clients) implements Workload {
     public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         Usage before = server.usage();
-        LoadStats stats = SessionChurn.run(server.leader(), clients, duration.toNanos());
+        LoadStats stats = SessionChurn.run(List.of(server.leader()), clients, duration.toNanos());
         return new Outcome(SteadyLoad.figures(stats, server.usage().minus(before)), stats.errors());
     }
 }

@@ -163,7 +163,7 @@ final class LoadTest {
     @Test
     void sessionChurnOpensAndClosesSessions() throws Exception {
         try (var server = ScriptedServer.start(ScriptedServer.CORRECT)) {
-            LoadStats stats = SessionChurn.run(server.address(), 3, TimeUnit.MILLISECONDS.toNanos(50));
+            LoadStats stats = SessionChurn.run(List.of(server.address()), 3, TimeUnit.MILLISECONDS.toNanos(50));
             assertThat(stats.operations()).isGreaterThanOrEqualTo(3).isEqualTo(server.connections());
         }
     }

@@ -64,7 +64,7 @@ final class TlsTest {
 
     @Test
     void eachNewSessionDoesAHandshake() throws Exception {
-        LoadStats stats = SessionChurn.run(secure, 2, 1);
+        LoadStats stats = SessionChurn.run(List.of(secure), 2, 1);
         assertThat(stats.operations()).isEqualTo(2);
         assertThat(server.connections()).isEqualTo(2);
     }

@@ -1,0 +1,53 @@
+package io.quorate.benchmark;
+
+import io.quorate.benchmark.workload.NoisyClient;
+import io.quorate.benchmark.workload.Quantity;
+import java.util.List;
+import java.util.function.Function;
+
+/// The section of `performance.md` on a noisy client, with one row for each kind of load and server.
+final class NoisyClientTable {
+    private record Line(Summary summary, String workload, String server) {
+        String median(Quantity quantity) {
+            return summary.row(workload, quantity).medianText(server);
+        }
+
+        String worst(Quantity quantity) {
+            double max = summary.row(workload, quantity).value(server).max();
+            return Double.isNaN(max) ? "" : Summary.number(max, quantity);
+        }
+    }
+
+    private NoisyClientTable() {}
+
+    /// As {@link FailoverTable#of}.
+    static String of(Summary summary, Function<List<String>, String> origin) {
+        var table = new Table<Line>("50 connections");
+        table.column("server", line -> Summary.displayName(line.server));
+        table.number("their ops/s", line -> line.median(Quantity.OPERATIONS));
+        for (Quantity latency : List.of(Quantity.READ_P50, Quantity.READ_P99, Quantity.WRITE_P50, Quantity.WRITE_P99)) {
+            table.number(latency.toString(), line -> line.median(latency));
+        }
+        table.number("sessions lost", line -> line.worst(Quantity.LOST_SESSIONS));
+        table.number("named after, s", line -> line.worst(Quantity.NAMED));
+        for (Step step : Steps.ALL) {
+            if (step.workload() instanceof NoisyClient noisy) {
+                for (String server :
+                        summary.row(step.name(), Quantity.READ_P99).rounds().keySet()) {
+                    table.add(
+                            server.equals(summary.first()) ? noisy.activity : "",
+                            new Line(summary, step.name(), server));
+                }
+            }
+        }
+        List<String> measured = table.rows().stream().map(Line::workload).toList();
+        return measured.isEmpty() ? "" : """
+
+                ## A noisy client
+
+                One application loads three servers without a pause. Latencies and lost sessions are those of another, quiet client.
+                The last two columns show the worst round. See [the method](benchmark.md#a-noisy-client).
+
+                %s%s""".formatted(table.markdown(), origin.apply(measured));
+    }
+}

@@ -64,7 +64,7 @@ public final class Operator {
     }
 
     private static Request create(String path, byte[] data) {
-        return new Request.Create(OpCode.CREATE, path, data, List.copyOf(Acl.READ_ONLY), 0, 0);
+        return new Request.Create(OpCode.CREATE, path, data, List.copyOf(Acl.OPEN), 0, 0);
     }
 
     private final class Attempt implements RecordedConnection.Listener {

@@ -155,6 +155,9 @@ public sealed interface Event {
     /// An operator has downloaded a snapshot, which counts as a backup.
     record BackupTaken() implements ForEveryRole {}
 
+    /// An operator has reloaded the configuration. {@link Settings#reloaded} says which settings are taken.
+    record SettingsReloaded(Settings settings) implements ForEveryRole {}
+
     /// An operator asks to replace the ensemble's state with `tree`. The result is {@link Effect.Restored}.
     record RestoreRequested(Tree tree) implements ForEveryRole {}
 }

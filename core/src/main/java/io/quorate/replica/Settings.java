@@ -2,9 +2,10 @@ package io.quorate.replica;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ServerId;
+import io.quorate.operation.ReadSettings;
 import io.quorate.operation.WriteSettings;
 
-/// The immutable settings of a replica.
+/// The settings of a replica. A class may keep them, unless it reads one that {@link #reloaded} changes.
 ///
 /// @param snapshots the maximum amount of log between two snapshots; the exact amount is randomized with `seed`
 /// @param txnCacheBytes the maximum size of the `recentTxns` that are cached for learners
@@ -44,5 +45,55 @@ public record Settings(
     /// waiting. ZooKeeper's rounding to ticks gives as much on average. 0 if sessions are not confirmed.
     public int sessionGraceMillis() {
         return !standalone && (failover.holdsClients() || failover.detectsSilence()) ? Math.max(1, tickMillis / 2) : 0;
+    }
+
+    /// These settings, with those of `next` that can change while the server runs.
+    public Settings reloaded(Settings next) {
+        ReadSettings reads = service.reads();
+        ReadSettings nextReads = next.service.reads();
+        return new Settings(
+                self,
+                standalone,
+                tickMillis,
+                initLimitTicks,
+                syncLimitTicks,
+                peers,
+                next.minSessionTimeoutMillis,
+                next.maxSessionTimeoutMillis,
+                snapshots,
+                recentTxns,
+                txnCacheBytes,
+                maxBacklogBytes,
+                txns,
+                new ServiceSettings(
+                        service.leaderServes(),
+                        service.linearizableReads(),
+                        service.watchHistoryBytes(),
+                        service.newSessions(),
+                        service.readOnlyMode(),
+                        service.audit(),
+                        new ReadSettings(
+                                nextReads.multiReadOps(), nextReads.answerBytes(), reads.requestBytes(), reads.room())),
+                auth,
+                new WriteSettings(
+                        writes.extendedTypes(),
+                        next.writes.enforceQuota(),
+                        writes.extensions(),
+                        writes.digests(),
+                        writes.zooKeeperLevels()),
+                cleaner,
+                membership,
+                reloaded(next.failover),
+                new GuardSettings(
+                        guards.healsFromPeers(), next.guards.memoryLimitBytes(), guards.defaultMemoryLimitBytes()),
+                seed);
+    }
+
+    /// Neither time changes from or to 0. That decides whether sessions are confirmed and their moves are logged,
+    /// on which other servers and open connections rely. No safety rule depends on the length of these times.
+    private FailoverSettings reloaded(FailoverSettings next) {
+        return new FailoverSettings(
+                (next.holdsClients() == failover.holdsClients() ? next : failover).maxHoldMillis(),
+                (next.detectsSilence() == failover.detectsSilence() ? next : failover).leaderTimeoutMillis());
     }
 }

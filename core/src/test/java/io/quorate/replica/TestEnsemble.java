@@ -311,6 +311,12 @@ class TestEnsemble extends TestSettings {
         start(ids);
     }
 
+    void reload(long... ids) {
+        for (long id : ids) {
+            server(id).post(new Event.SettingsReloaded(settings(new ServerId(id))));
+        }
+    }
+
     void requestHandOver(long at, long successor) {
         server(at).post(new Event.HandOverRequested(new ServerId(successor)));
     }

@@ -30,6 +30,7 @@ import io.quorate.tree.Change;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TxnResult;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Answers a client's requests in order: from the local state, or from the result of a txn.
@@ -44,7 +45,7 @@ final class Replies {
     private final AuditReporter audit;
     private final LargeReadThrottle throttle;
     private final ClientMemory memory;
-    private final ReadSettings reads;
+    private final Supplier<ReadSettings> reads;
     private final FeatureNodes allFeatures;
     private final FeatureNodes localFeatures;
     private FeatureNodes features = FeatureNodes.NONE;
@@ -69,10 +70,10 @@ final class Replies {
         this.handshakes = handshakes;
         this.audit = audit;
         this.throttle = throttle;
-        reads = settings.service().reads();
+        reads = () -> context.settings().service().reads();
         boolean extendedTypes = settings.writes().extendedTypes();
-        allFeatures = FeatureNodes.of(true, extendedTypes, reads.requestBytes());
-        localFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
+        allFeatures = FeatureNodes.of(true, extendedTypes, reads.get().requestBytes());
+        localFeatures = FeatureNodes.of(false, extendedTypes, reads.get().requestBytes());
     }
 
     /// From now on, the feature flags show what `leader` supports.
@@ -116,7 +117,7 @@ final class Replies {
                     settings.auth(),
                     features,
                     settings.maxTxnBytes(),
-                    reads);
+                    reads.get());
             OperationResult outcome = Operations.read(request, client.caller(), readContext);
             if (readContext.readsFeatureNode(request)) {
                 client.markFeaturesRead();

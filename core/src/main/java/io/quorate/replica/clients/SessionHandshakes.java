@@ -22,10 +22,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// Handles connect requests, which create or resume a session, and expires local sessions.
 final class SessionHandshakes {
     private final Settings settings;
+    private final Supplier<Settings> reloaded;
     private final History history;
     private final SessionIdGenerator sessionIds;
     private final ReplicaClock clock;
@@ -43,6 +45,7 @@ final class SessionHandshakes {
         this.admission = admission;
         this.memory = memory;
         settings = context.settings();
+        reloaded = context::settings;
         history = context.history();
         sessionIds = context.sessionIds();
         clock = context.clock();
@@ -89,7 +92,8 @@ final class SessionHandshakes {
 
     private int clamp(int timeoutMillis) {
         return Math.min(
-                Math.max(timeoutMillis, settings.minSessionTimeoutMillis()), settings.maxSessionTimeoutMillis());
+                Math.max(timeoutMillis, reloaded.get().minSessionTimeoutMillis()),
+                reloaded.get().maxSessionTimeoutMillis());
     }
 
     private Client newClient(Event.ClientHandshake handshake, SessionId session, int timeoutMillis, Upstream leader) {

@@ -47,12 +47,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's broadcast phase: turns each write into a txn, proposes it, and commits it when a quorum has
 /// acknowledged it.
 public final class Broadcast implements Upstream {
     private final Settings settings;
+    private final Supplier<Settings> reloaded;
     private final History history;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
@@ -88,6 +90,7 @@ public final class Broadcast implements Upstream {
     public Broadcast(
             ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, ConnectedLearners links) {
         settings = context.settings();
+        reloaded = context::settings;
         history = context.history();
         membership = context.membership();
         peerTxnLimits = context.peerTxnLimits();
@@ -231,7 +234,7 @@ public final class Broadcast implements Upstream {
                 settings.auth(),
                 peerTxnLimits.minBytes(membership.configurations()),
                 peerTxnLimits.possibleZooKeeper(membership.configurations()) != null,
-                settings.writes(),
+                reloaded.get().writes(),
                 warnings);
         Request request = write.request();
         Caller caller = new Caller(write.session(), 0, write.identities());

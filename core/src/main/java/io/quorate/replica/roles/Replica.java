@@ -192,6 +192,7 @@ public final class Replica {
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
             case Event.BackupTaken ignored -> context.standing().onBackup(false);
+            case Event.SettingsReloaded(var settings) -> context.reload(settings, role.isBroadcasting());
             case Event.RestoreRequested(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> onLearnerInfo(info);
             case Event.LinkEvent ignored -> {
@@ -296,6 +297,7 @@ public final class Replica {
         while (target != role) {
             role.leave();
             role = target;
+            context.onNewRole();
             target = role.enter();
         }
     }

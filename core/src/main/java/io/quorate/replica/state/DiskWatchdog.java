@@ -2,6 +2,7 @@ package io.quorate.replica.state;
 
 import io.quorate.replica.Settings;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// Detects a disk that neither completes nor fails a write. `docs/decisions/disks-that-hang.md` says what each role
 /// does about it.
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class DiskWatchdog {
     private static final long IDLE = -1;
 
-    private final Settings settings;
+    private final Supplier<Settings> settings;
     private final History history;
     private final ReplicaClock clock;
     private final Outbox outbox;
@@ -23,7 +24,7 @@ public final class DiskWatchdog {
     private long waitedNanos;
     private long checkedAtNanos;
 
-    DiskWatchdog(Settings settings, History history, ReplicaClock clock, Outbox outbox) {
+    DiskWatchdog(Supplier<Settings> settings, History history, ReplicaClock clock, Outbox outbox) {
         this.settings = settings;
         this.history = history;
         this.clock = clock;
@@ -59,7 +60,7 @@ public final class DiskWatchdog {
 
     /// Whether so many txns wait for the disk that this server will soon take no more.
     public boolean isFarBehind() {
-        return history.backlogBytes() > settings.maxBacklogBytes();
+        return history.backlogBytes() > settings.get().maxBacklogBytes();
     }
 
     /// For how long a write has been pending without any completion. A rewrite computes between its disk operations,
@@ -71,8 +72,8 @@ public final class DiskWatchdog {
     /// Whether the disk has completed nothing for the leader's timeout, so that this server should not take over.
     public boolean isTooSlowToLead() {
         return isStalled()
-                || (settings.failover().detectsSilence()
-                        && waitedNanos() >= settings.failover().leaderTimeoutNanos());
+                || (settings.get().failover().detectsSilence()
+                        && waitedNanos() >= settings.get().failover().leaderTimeoutNanos());
     }
 
     /// When {@link #check} is due; `Long.MAX_VALUE` if no write is pending.
@@ -83,6 +84,6 @@ public final class DiskWatchdog {
     }
 
     private long limitNanos() {
-        return clock.ticksNanos(settings.syncLimitTicks());
+        return clock.ticksNanos(settings.get().syncLimitTicks());
     }
 }

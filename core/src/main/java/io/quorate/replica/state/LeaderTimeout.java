@@ -8,6 +8,7 @@ import io.quorate.replica.Settings;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// How long this server waits for a leader or a quorum. The times start at `leaderTimeoutMillis`, and grow when they
@@ -19,7 +20,7 @@ public final class LeaderTimeout {
     /// A process that has just started is slow, and so may be the others.
     private static final int DOUBLINGS_AT_START = 2;
 
-    private final Settings settings;
+    private final Supplier<Settings> settings;
     private final History history;
     private final ReplicaClock clock;
 
@@ -38,13 +39,17 @@ public final class LeaderTimeout {
     private @Nullable Object scannedSessions;
     private long minSessionTimeoutNanos;
 
-    LeaderTimeout(Settings settings, History history, ReplicaClock clock) {
+    LeaderTimeout(Supplier<Settings> settings, History history, ReplicaClock clock) {
         this.settings = settings;
         this.history = history;
         this.clock = clock;
     }
 
     // ---- in an established epoch
+
+    long configuredNanos() {
+        return settings.get().failover().leaderTimeoutNanos();
+    }
 
     /// The timeout that covers a recent pause which has ended an epoch.
     long afterPauseNanos() {
@@ -62,14 +67,14 @@ public final class LeaderTimeout {
             sessions.forEach(session -> minSessionTimeoutNanos =
                     Math.min(minSessionTimeoutNanos, TimeUnit.MILLISECONDS.toNanos(session.getValue())));
         }
-        return Math.max(2 * settings.failover().leaderTimeoutNanos(), minSessionTimeoutNanos / 5 * 2);
+        return Math.max(2 * configuredNanos(), minSessionTimeoutNanos / 5 * 2);
     }
 
     /// This server leaves its role, as it has received nothing since `sinceNanos`.
     ///
     /// @param leader null if this server is the leader
     public void onSilence(@Nullable ServerId leader, long sinceNanos) {
-        if (sinceNanos <= clock.nowNanos() - 2 * settings.failover().heartbeatNanos()) {
+        if (sinceNanos <= clock.nowNanos() - 2 * settings.get().failover().heartbeatNanos()) {
             silentSinceNanos = sinceNanos;
             silentLeader = leader;
             isStillSilent = true;
@@ -93,7 +98,8 @@ public final class LeaderTimeout {
 
     /// Whether an epoch has ended by a silence for which ZooKeeper would still wait.
     public boolean followsShortSilence() {
-        return silentSinceNanos > clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
+        return silentSinceNanos
+                > clock.nowNanos() - clock.ticksNanos(settings.get().syncLimitTicks());
     }
 
     // ---- before an epoch is established
@@ -101,12 +107,13 @@ public final class LeaderTimeout {
     /// An election has ended. Returns how long the winner and its electors wait for each other, which doubles each time
     /// that it has not sufficed; `Long.MAX_VALUE` if only `initLimit` applies.
     public long startAttempt() {
-        FailoverSettings failover = settings.failover();
+        FailoverSettings failover = settings.get().failover();
         if (attempt.isDue(clock.nowNanos())) {
             doublings++;
         }
         long nanos = failover.handOverNanos() << doublings;
-        boolean applies = failover.detectsSilence() && nanos < clock.ticksNanos(settings.initLimitTicks());
+        boolean applies = failover.detectsSilence()
+                && nanos < clock.ticksNanos(settings.get().initLimitTicks());
         long patienceNanos = applies ? nanos : Timer.NEVER;
         attempt.start(clock.nowNanos(), patienceNanos);
         return patienceNanos;

@@ -8,13 +8,17 @@ import io.quorate.replica.FailoverSettings;
 public final class ListeningTime {
     private final ReplicaClock clock;
     private final DiskWatchdog disk;
-    private final long heartbeatNanos;
+    private long heartbeatNanos;
     private long advancedAtNanos;
     private long nanos;
 
     ListeningTime(FailoverSettings settings, ReplicaClock clock, DiskWatchdog disk) {
         this.clock = clock;
         this.disk = disk;
+        setHeartbeat(settings);
+    }
+
+    void setHeartbeat(FailoverSettings settings) {
         heartbeatNanos = settings.heartbeatNanos();
     }
 

@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage.AckEpoch;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Effect;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.timer.Timeout;
@@ -32,7 +33,7 @@ public final class Rollbacks {
     private final Outbox outbox;
     private final Runnable updateReport;
     private final boolean isEnabled;
-    private final long announceNanos;
+    private long announceNanos;
 
     /// The members that track progress. ZooKeeper would log each notification.
     private final Set<ServerId> listeners = new TreeSet<>();
@@ -63,10 +64,7 @@ public final class Rollbacks {
         this.outbox = outbox;
         this.updateReport = updateReport;
         isEnabled = settings.guards().healsFromPeers() && !settings.standalone();
-        // An announcement after a longer silence would withdraw this server's suspicion of its leader.
-        announceNanos = settings.failover().detectsSilence()
-                ? Math.min(ANNOUNCE_NANOS, settings.failover().heartbeatNanos())
-                : ANNOUNCE_NANOS;
+        setHeartbeat(settings.failover());
     }
 
     boolean isEnabled() {
@@ -184,5 +182,11 @@ public final class Rollbacks {
         marks.forgetOwnHistory();
         hasRefusedTruncation = false;
         isUnsaved = isEnabled;
+    }
+
+    /// An announcement after a longer silence would withdraw this server's suspicion of its leader.
+    void setHeartbeat(FailoverSettings failover) {
+        announceNanos =
+                failover.detectsSilence() ? Math.min(ANNOUNCE_NANOS, failover.heartbeatNanos()) : ANNOUNCE_NANOS;
     }
 }

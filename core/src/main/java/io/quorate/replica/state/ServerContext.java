@@ -25,7 +25,6 @@ public final class ServerContext {
 
     private static final int MAX_SESSION_ID_GAP = 3_600_000;
 
-    private final Settings settings;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final History history;
@@ -45,6 +44,7 @@ public final class ServerContext {
     private final SplittableRandom random;
     private final ObserverMasterChoice masters;
 
+    private Settings settings;
     private boolean needsSnapshot;
     private boolean neededForQuorum;
     private long maxAcceptedEpoch;
@@ -71,9 +71,9 @@ public final class ServerContext {
         standing =
                 new Standing(settings, recovered, history, membership, members, localSessions, election, clock, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
-        disk = new DiskWatchdog(settings, history, clock, outbox);
+        disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
-        leaderTimeout = new LeaderTimeout(settings, history, clock);
+        leaderTimeout = new LeaderTimeout(this::settings, history, clock);
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();
@@ -84,8 +84,26 @@ public final class ServerContext {
         history.tree().sessions().forEach(session -> sessionIds.skip(session.getKey()));
     }
 
+    /// The settings in effect, which a reload replaces.
     public Settings settings() {
         return settings;
+    }
+
+    /// @param isBroadcasting whether this server has the history of an established leader
+    public void reload(Settings next, boolean isBroadcasting) {
+        Settings before = settings;
+        settings = before.reloaded(next);
+        if (!settings.guards().equals(before.guards())) {
+            memory.reload(settings.guards(), isBroadcasting);
+            standing.publish();
+            election.announceStateToObservers();
+        }
+    }
+
+    /// A role keeps the heartbeat with which it began, also after a reload.
+    public void onNewRole() {
+        listening.setHeartbeat(settings.failover());
+        standing.rollbacks().setHeartbeat(settings.failover());
     }
 
     public ReplicaClock clock() {

@@ -10,21 +10,21 @@ public final class Silence {
 
     private final ListeningTime time;
     private final LeaderTimeout learned;
-    private final long minTimeoutNanos;
+    private final long initialTimeoutNanos;
     private long lastPacketNanos;
     private long longestGapNanos;
     private long longestGapAtNanos;
 
-    public Silence(ListeningTime time, LeaderTimeout learned, long minTimeoutNanos) {
+    public Silence(ListeningTime time, LeaderTimeout learned, long initialTimeoutNanos) {
         this.learned = learned;
         this.time = time;
-        this.minTimeoutNanos = minTimeoutNanos;
+        this.initialTimeoutNanos = initialTimeoutNanos;
         lastPacketNanos = time.nanos();
     }
 
     public void onPacket() {
         long gapNanos = time.nanos() - lastPacketNanos;
-        if (2 * gapNanos > minTimeoutNanos && gapNanos > recentGapNanos()) {
+        if (2 * gapNanos > minTimeoutNanos() && gapNanos > recentGapNanos()) {
             longestGapNanos = gapNanos;
             longestGapAtNanos = time.nanos();
         }
@@ -36,6 +36,11 @@ public final class Silence {
         lastPacketNanos = time.nanos();
     }
 
+    /// A reload can raise the timeout at once. It cannot go below the one that the rate of pings was chosen for.
+    private long minTimeoutNanos() {
+        return Math.max(initialTimeoutNanos, learned.configuredNanos());
+    }
+
     private long recentGapNanos() {
         return longestGapNanos >> Math.min(Long.SIZE - 1, (time.nanos() - longestGapAtNanos) / HALF_LIFE_NANOS);
     }
@@ -45,8 +50,8 @@ public final class Silence {
         long silentNanos = time.nanos() - lastPacketNanos;
         long grownNanos = Math.max(2 * recentGapNanos(), learned.afterPauseNanos());
         // The limit takes a scan of all sessions, so it is computed only when it matters.
-        return silentNanos < minTimeoutNanos || silentNanos >= grownNanos
-                ? minTimeoutNanos - silentNanos
+        return silentNanos < minTimeoutNanos() || silentNanos >= grownNanos
+                ? minTimeoutNanos() - silentNanos
                 : Math.min(grownNanos, learned.maxNanos()) - silentNanos;
     }
 
@@ -56,7 +61,7 @@ public final class Silence {
 
     /// Whether the silence would be too long if the timeout had not grown.
     public boolean exceedsMinimum() {
-        return time.nanos() - lastPacketNanos >= minTimeoutNanos;
+        return time.nanos() - lastPacketNanos >= minTimeoutNanos();
     }
 
     public long millis() {

@@ -4,6 +4,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.operation.MemoryLimit;
+import io.quorate.replica.GuardSettings;
 import io.quorate.replica.MemoryUse;
 import io.quorate.replica.Settings;
 import io.quorate.tree.Tree;
@@ -28,8 +29,8 @@ public final class TreeMemory {
     private record Mark(long bytes, Zxid zxid) {}
 
     private final ServerId self;
-    private final OwnMemoryLimit own;
-    private final long capacityBytes;
+    private OwnMemoryLimit own;
+    private long capacityBytes;
     private final History history;
     private final Membership membership;
     private final Members members;
@@ -67,6 +68,15 @@ public final class TreeMemory {
         this.membership = membership;
         this.members = members;
         this.clock = clock;
+    }
+
+    /// The configured limit has changed. The tree has not grown under the new one.
+    void reload(GuardSettings guards, boolean isBroadcasting) {
+        own = new OwnMemoryLimit(guards, self, Map.of(), history.tree());
+        own.review(history.tree(), isBroadcasting);
+        members.setMemoryLimit(own.bytes());
+        capacityBytes = guards.observerCapacityBytes();
+        findSmallestLimit();
     }
 
     /// Call after each step.

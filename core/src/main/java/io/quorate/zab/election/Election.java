@@ -232,6 +232,15 @@ public final class Election {
         sendToVoters(notification(state, currentVote));
     }
 
+    /// Otherwise observers get this server's report only when they look for a leader.
+    public void announceStateToObservers() {
+        if (!searching && configurations.isVoter(self)) {
+            configurations.current().members().keySet().stream()
+                    .filter(server -> !configurations.isVoter(server))
+                    .forEach(server -> output.send(server, notification(state, currentVote)));
+        }
+    }
+
     /// Repeats this server's state or vote to a voter, if that is connected.
     public void announceStateTo(ServerId server) {
         if (configurations.isVoter(self) && configurations.isVoter(server) && !disconnected.contains(server)) {

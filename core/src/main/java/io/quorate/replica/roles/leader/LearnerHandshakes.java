@@ -28,9 +28,13 @@ final class LearnerHandshakes {
     private final Admissions admissions;
     private final BiConsumer<Learner, PeerMessage.LearnerInfo> admit = this::admit;
 
+    /// The timeout that this epoch's rate of pings was chosen for. A reload changes neither.
+    private final int timeoutMillis;
+
     LearnerHandshakes(Leadership leadership) {
         this.leadership = leadership;
         context = leadership.context;
+        timeoutMillis = context.settings().failover().leaderTimeoutMillis();
         membership = context.membership();
         learners = leadership.learners;
         discovery = leadership.discovery;
@@ -85,7 +89,6 @@ final class LearnerHandshakes {
 
     void sendLeaderInfo(Learner learner) {
         learner.setStage(Learner.Stage.EPOCH_PROPOSED);
-        int timeoutMillis = context.settings().failover().leaderTimeoutMillis();
         learner.send(learner.leaderInfo(discovery.epoch(), leadership.broadcast.capabilities(timeoutMillis)));
     }
 

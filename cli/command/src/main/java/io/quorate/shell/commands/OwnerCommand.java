@@ -78,7 +78,7 @@ final class OwnerCommand {
     }
 
     /// Returns the servers of the ensemble's configuration and of the connect string.
-    private static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
+    static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
         Set<ServerAddress> servers = new LinkedHashSet<>();
         Client client = shell.client().unrooted();
         try {

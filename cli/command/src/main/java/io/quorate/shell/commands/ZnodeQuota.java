@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The quota of one znode. It is stored in two system znodes: clients write the limits, servers the usage.
-/// Servers log a warning above a soft limit and reject writes above a hard one.
+/// Servers log a warning above a soft limit. With `enforceQuota`, they reject writes above a hard one.
 final class ZnodeQuota {
     private static final long NO_LIMIT = -1;
     private static final QuotaText UNLIMITED = new QuotaText(new TreeMap<>());
@@ -57,6 +57,15 @@ final class ZnodeQuota {
             shell.await(client.setData(Quota.limitsPath(rooted), bytes(text(after)), -1));
         }
         warn(after);
+        if (hasHardLimit(after)) {
+            QuotaEnforcement.checkHardLimit(shell);
+        } else {
+            QuotaEnforcement.explainSoftLimit(shell);
+        }
+    }
+
+    private static boolean hasHardLimit(QuotaText limits) {
+        return limits.countHardLimit() > NO_LIMIT || limits.byteHardLimit() > NO_LIMIT;
     }
 
     /// Servers do not support a quota below another one.
@@ -137,6 +146,9 @@ final class ZnodeQuota {
                                 .with("hardZnodes", limits.countHardLimit())
                                 .with("softBytes", limits.bytes())
                                 .with("hardBytes", limits.byteHardLimit()));
+        if (hasHardLimit(limits) && !shell.printsJson()) {
+            QuotaEnforcement.checkHardLimit(shell);
+        }
     }
 
     /// The limits of a usage, to be printed after it.

@@ -286,6 +286,10 @@ case $verb in
     start
     ;;
   status) status ;;
+  reload)
+    client_options
+    exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"
+    ;;
   *)
     echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2
     exit 2

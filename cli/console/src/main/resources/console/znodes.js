@@ -95,14 +95,14 @@ const tools = (znode) => html`
       <button type="button" class="danger" @click=${() => actions.remove(znode)}>${t('Delete …')}</button>` : ''}
   </p>`;
 
-const details = ({ stat, quota, used }) => html`
+const details = ({ stat, quota, used, enforces_quotas }) => html`
   <dl>
     <dt>${t('created')}</dt><dd>${history.when(stat.ctime)} <code>${stat.czxid}</code></dd>
     <dt>${t('changed')}</dt><dd>${history.when(stat.mtime)} <code>${stat.mzxid}</code></dd>
     <dt>${t('version')}</dt><dd>${stat.version}</dd>
     <dt>${t('children')}</dt><dd>${stat.children.toLocaleString()}</dd>
     ${stat.ephemeral_owner !== '0x0' ? html`<dt>${t('owner')}</dt><dd>${history.session(stat.ephemeral_owner)} (${t('ephemeral')})</dd>` : ''}
-    ${quota ? html`<dt>${t('quota')}</dt><dd>${quota} (${t('used')}: ${used})</dd>` : ''}
+    ${quota ? html`<dt>${t('quota')}</dt><dd>${quota} (${t('used')}: ${used})${enforces_quotas ? '' : html` <span class="hint">${t('Not enforced without enforceQuota=true.')}</span>`}</dd>` : ''}
   </dl>`;
 
 const opened = new Set();
@@ -117,7 +117,7 @@ const section = (name, content) => html`
   }}><summary>${t(name)}</summary>${opened.has(name) ? content() : ''}</details>`;
 
 const shown = (znode) => html`
-  ${znode.changes ? '' : html`<p class="hint">${t('This console is read-only. To make changes here, start the server with console.changes=true.')}</p>`}
+  ${znode.changes ? '' : html`<p class="hint">${t('This console is read-only. To make changes here, set console.changes=true in zoo.cfg and run quorate reload.')}</p>`}
   ${znode.readable ? editor.view(znode) : html`
     <p class="denied" role="alert">${tell('The ACL does not allow you to read {path}. Sign in as a user who may do it.', znode)}</p>`}
   ${znode.stat ? details(znode) : ''}

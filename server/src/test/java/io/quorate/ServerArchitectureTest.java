@@ -43,8 +43,8 @@ final class ServerArchitectureTest {
     }
 
     @Test
-    void eachOptionalLibraryIsUsedInOnePackage() {
-        assertUsedOnlyIn("runtime.audit", "ch.qos.logback..");
+    void optionalLibrariesAreUsedOnlyInTheirPackages() {
+        assertUsedOnlyIn("runtime.[audit|logging]", "ch.qos.logback..");
         assertUsedOnlyIn("runtime.tracing", "io.opentelemetry..");
     }
 

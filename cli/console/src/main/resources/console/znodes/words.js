@@ -20,8 +20,8 @@ export const CHINESE = {
   'Create it …': '创建…',
   'The ACL does not allow you to read {path}. Sign in as a user who may do it.':
     'ACL 不允许你读取 {path}。请以有权限的用户登录。',
-  'This console is read-only. To make changes here, start the server with console.changes=true.':
-    '控制台为只读。如需在此修改，请以 console.changes=true 启动服务器。',
+  'This console is read-only. To make changes here, set console.changes=true in zoo.cfg and run quorate reload.':
+    '控制台为只读。如需在此修改，请在 zoo.cfg 中设置 console.changes=true，再运行 quorate reload。',
   'Permissions (ACL)': '权限（ACL）',
   Watches: 'watch',
 
@@ -149,6 +149,7 @@ export const CHINESE = {
   'The parent of {path} is ephemeral and cannot have children.': '{path} 的父节点是临时节点，不能有子节点。',
   'The server rejects this ACL. Each entry needs a scheme that the server knows and a valid id.':
     '服务器拒绝此 ACL。每一项都需要服务器支持的方案和有效的标识。',
+  'Not enforced without enforceQuota=true.': '未设置 enforceQuota=true，配额不会强制执行。',
   'This would exceed the quota of {path}.': '这将超出 {path} 的配额。',
   'This server does not support this. Znodes with a TTL need extendedTypesEnabled=true.':
     '服务器不支持此操作。TTL 节点需要 extendedTypesEnabled=true。',

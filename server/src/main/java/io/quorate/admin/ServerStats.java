@@ -50,8 +50,8 @@ public interface ServerStats {
 
     Configured configured();
 
-    /// Returns the settings that a reload has changed, except those that {@link #configured} reports.
-    default SortedMap<String, String> changedSettings() {
+    /// Returns the main reloadable settings and all that have changed, except those of {@link #configured}.
+    default SortedMap<String, String> reloadableSettings() {
         return Collections.emptySortedMap();
     }
 

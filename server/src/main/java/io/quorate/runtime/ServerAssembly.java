@@ -4,6 +4,7 @@ import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.replica.Audit;
+import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
 import io.quorate.replica.roles.Replica;
@@ -13,6 +14,7 @@ import io.quorate.runtime.clients.ClientPorts;
 import io.quorate.runtime.clients.SaslExchanges;
 import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.configuration.ConfigReload;
+import io.quorate.runtime.configuration.ReloadRequests;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.DiskCare;
 import io.quorate.runtime.disk.LogParking;
@@ -31,6 +33,7 @@ import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
+import io.quorate.runtime.logging.LogLevels;
 import io.quorate.runtime.loop.EffectExecutor;
 import io.quorate.runtime.loop.EventInbox;
 import io.quorate.runtime.loop.ReplicaLoop;
@@ -53,6 +56,7 @@ import io.quorate.transport.clients.ClientListener;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +73,9 @@ record ServerAssembly(
     private static final Duration SNAPSHOT_STOP_TIMEOUT = Duration.ofSeconds(5);
 
     LiveServerStats assemble() {
+        LogLevels logLevels = new LogLevels();
+        logLevels.set(config.monitoring().logLevels());
+        shutdown.add(() -> logLevels.set(Map.of()));
         AuditLog audit = auditLog();
         Startup startup = new Startup(config);
         DataDirectory directory = startup.open();
@@ -158,7 +165,10 @@ record ServerAssembly(
             }
         });
         new Monitors(config, stats, shutdown).start(clients);
-        watchFile(reload -> {
+        watchFile(logLevels, reload -> {
+            // The replica takes this event before any request that arrives later. It keeps its seed.
+            loop.post(new Event.SettingsReloaded(ReplicaSettings.of(reload.config(), 0)));
+            logLevels.set(reload.config().monitoring().logLevels());
             stats.onReload(reload);
             clientPorts.reload(clients, reload.config());
             storage.setFlushWarningMillis(reload.config().storage().flushWarningMillis());
@@ -181,10 +191,17 @@ record ServerAssembly(
         });
     }
 
-    private void watchFile(Consumer<ConfigReload> onReload) {
+    private void watchFile(LogLevels logLevels, Consumer<ConfigReload> onReload) {
         if (config.file() != null) {
-            ConfigFileWatcher file = new ConfigFileWatcher(config.file(), onReload);
-            new BackgroundTimer("configuration", shutdown).repeat(timing.configPollInterval(), file::poll);
+            ConfigFileWatcher file = new ConfigFileWatcher(config.file(), config, onReload);
+            ReloadRequests requests = new ReloadRequests(config.directories().data(), file::reload);
+            BackgroundTimer timer = new BackgroundTimer("configuration", shutdown);
+            timer.repeat(ReloadRequests.INTERVAL, requests::answerNew);
+            timer.repeat(timing.configPollInterval(), () -> {
+                requests.answerAll();
+                file.poll();
+                logLevels.refresh();
+            });
         }
     }
 
@@ -248,8 +265,8 @@ record ServerAssembly(
             return null;
         }
         LogScanner scanner = new LogScanner(directory.log(), inbox::post, fatalErrors);
-        Peers peers =
-                new Peers(config, loops, inbox, scanner, stats.recentEvents(), stats::appliedTree, new LoginLog(audit));
+        Peers peers = new Peers(
+                stats::config, loops, inbox, scanner, stats.recentEvents(), stats::appliedTree, new LoginLog(audit));
         shutdown.add(peers::stop);
         try {
             peers.start();

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Finds the server that runs on a directory. Quorate's servers hold a lock; Apache's are found by their pid
@@ -135,7 +137,7 @@ public final class ServerProcessFinder {
     }
 
     /// A path as that process reads it.
-    static Path resolve(long pid, String path) throws IOException {
+    public static Path resolve(long pid, String path) throws IOException {
         Path argument = Path.of(path);
         Path cwd = Path.of("/proc", Long.toString(pid), "cwd");
         return (argument.isAbsolute() ? argument : Files.readSymbolicLink(cwd).resolve(argument)).normalize();
@@ -160,5 +162,24 @@ public final class ServerProcessFinder {
         boolean another = directory.isPresent()
                 && !Path.of(directory.get()).startsWith(data.toAbsolutePath().normalize());
         return another ? Optional.empty() : Optional.of("a server that answers at port " + address.port());
+    }
+
+    /// The zoo.cfg of each server process that this user can see, with a process that uses it.
+    public static SortedMap<Path, ProcessHandle> configFiles() {
+        SortedMap<Path, ProcessHandle> files = new TreeMap<>();
+        ProcessHandle.allProcesses().forEach(process -> {
+            List<String> arguments = arguments(process);
+            if (arguments.size() >= 2 && namesMainClass(arguments.get(arguments.size() - 2))) {
+                try {
+                    Path file = resolve(process.pid(), arguments.getLast());
+                    if (Files.isRegularFile(file)) {
+                        files.put(file.toRealPath(), process);
+                    }
+                } catch (IOException | InvalidPathException ignored) {
+                    // The process has ended, or belongs to another user.
+                }
+            }
+        });
+        return files;
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves the console: its files, and below `api/` the data that they request.
@@ -27,19 +28,18 @@ final class Console implements ConsolePages {
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
     private final PasswordCheck signIn;
-    private final BackupPage backups;
     private final LeaderChange leader;
-    private final ServerConfig config;
+    private final Supplier<ServerConfig> inEffect;
 
     Console(LiveServerStats stats) {
-        this.config = stats.config();
+        this.inEffect = stats::config;
+        ServerConfig config = stats.config();
         this.events = stats.recentEvents();
         this.ensemble = new EnsemblePage(stats, config);
         this.visitors = new VisitorSessions(stats, config);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
-        this.backups = new BackupPage(config);
         this.leader = new LeaderChange(stats, visitors);
         this.samples = new Sampler(stats);
         samples.start();
@@ -96,6 +96,7 @@ final class Console implements ConsolePages {
     }
 
     private void check(String route, WebRequest request) throws HttpErrorException {
+        ServerConfig config = inEffect.get();
         String asked = request.header("host");
         if (asked == null || !HostHeader.isOwn(asked, config.admin().host())) {
             throw new HttpErrorException(421, "This server answers by its address, and not to the name " + asked + ".");
@@ -123,7 +124,7 @@ final class Console implements ConsolePages {
             case "samples" -> samples.answer(request);
             case "sessions" -> sessions.answer(request);
             case "visitor" -> signIn.check(request);
-            case "backups" -> backups.fields();
+            case "backups" -> new BackupPage(inEffect.get()).fields();
             default -> znodes.answer(name, request);
         };
     }

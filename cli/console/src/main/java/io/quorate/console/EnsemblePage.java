@@ -11,6 +11,7 @@ import io.quorate.model.ServerId;
 import io.quorate.probe.Hosts;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.monitoring.LiveServerStats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,13 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The servers of the ensemble: roles, zxids, connections and conditions, and how long ago each of them replied.
 final class EnsemblePage {
-    private final ServerStats stats;
-    private final boolean changes;
+    private final LiveServerStats stats;
     private final PeerReplies replies;
 
-    EnsemblePage(ServerStats stats, ServerConfig config) {
+    EnsemblePage(LiveServerStats stats, ServerConfig config) {
         this.stats = stats;
-        this.changes = config.admin().changes();
         this.replies = new PeerReplies(new PeerProbe(config.clientTls()));
     }
 
@@ -45,7 +44,7 @@ final class EnsemblePage {
         return new Fields()
                 .with("self", self)
                 .with("version", stats.version())
-                .with("changes", changes)
+                .with("changes", stats.config().admin().changes())
                 .with("standalone", status.standalone())
                 .with("state", status.state().toString())
                 .with("phase", status.phase())

@@ -1,13 +1,13 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
-import io.quorate.admin.ServerStats;
 import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.model.Identity;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.subtree.Calls;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
@@ -39,7 +39,7 @@ final class ZnodeRoutes {
 
     private static final int TURN_TIMEOUT_SECONDS = 30;
 
-    private final ServerStats stats;
+    private final LiveServerStats stats;
     private final ServerConfig config;
     private final VisitorSessions sessions;
     private final HistoryPage history;
@@ -48,7 +48,7 @@ final class ZnodeRoutes {
     /// them together.
     private final Semaphore turn = new Semaphore(1, true);
 
-    ZnodeRoutes(ServerStats stats, VisitorSessions sessions, ServerConfig config) {
+    ZnodeRoutes(LiveServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;
         this.config = config;
         this.sessions = sessions;
@@ -70,7 +70,7 @@ final class ZnodeRoutes {
             case "POST digest" -> digest(body(request));
             case "GET settings" ->
                 new Fields()
-                        .with("changes", config.admin().changes())
+                        .with("changes", stats.config().admin().changes())
                         .with("ttls", config.znodes().writes().extendedTypes())
                         .with("limit", mostDataBytes());
             case "GET watchers" -> ZnodePages.watchers(stats, path);
@@ -124,7 +124,10 @@ final class ZnodeRoutes {
             case "znode" ->
                 new ZnodePages(client)
                         .znode(path)
-                        .with("changes", config.admin().changes());
+                        .with("changes", stats.config().admin().changes())
+                        .with(
+                                "enforces_quotas",
+                                stats.config().znodes().writes().enforceQuota());
             case "below" -> new Fields().with("count", Client.await(client.getAllChildrenNumber(path)));
             case "history" -> history.of(visitor, path);
             default -> throw notFound(name);

@@ -221,7 +221,7 @@ public final class FourLetterAnswers implements FourLetterWords {
                 .with("maxSessionTimeout", configured.maxSessionTimeoutMillis())
                 .with("clientPortListenBacklog", configured.backlog())
                 .with("serverId", configured.serverId())
-                .with(stats.changedSettings());
+                .with(stats.reloadableSettings());
         ServerStats.Membership member = configured.member();
         if (member == null) {
             return assignments(settings.values());

@@ -1,26 +1,38 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.runtime.configuration.KnownKeys.Trait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reloads the configuration file when it changes. It compares contents, not modification times, because
-/// Kubernetes swaps whole directories behind a symbolic link.
+/// Reloads the configuration file: all reloadable keys on request, and the watched ones whenever it changes. It
+/// compares contents, not modification times, because Kubernetes swaps whole directories behind a symbolic link.
+/// Not thread-safe.
 public final class ConfigFileWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileWatcher.class);
 
     private final Path file;
+    private final ServerConfig started;
     private final Consumer<ConfigReload> onReload;
     private final String start;
     private String last;
+    private @Nullable ConfigReload inEffect;
 
-    /// @param onReload receives each valid change, on the thread that polls
-    public ConfigFileWatcher(Path file, Consumer<ConfigReload> onReload) {
+    /// The result of the last request. The next reply lists all changes since then, also those that a poll has taken.
+    private @Nullable ConfigReload reported;
+
+    /// @param onReload puts a valid change into effect
+    public ConfigFileWatcher(Path file, ServerConfig started, Consumer<ConfigReload> onReload) {
         this.file = file;
+        this.started = started;
         this.onReload = onReload;
         start = ConfigText.reread(file);
         last = start;
@@ -28,26 +40,93 @@ public final class ConfigFileWatcher {
 
     public void poll() {
         try {
-            String now = Files.readString(file, StandardCharsets.ISO_8859_1);
-            if (!now.equals(last)) {
-                last = now;
-                reload(ConfigReload.of(file, start, now, System.getProperties()));
+            if (readChanges()) {
+                apply(Trait.WATCHED);
             }
         } catch (InvalidConfigException e) {
-            LOG.warn(
-                    "{} has changed but is invalid, so the previous settings stay in effect: {}", file, e.getMessage());
+            logInvalid(e);
         } catch (IOException e) {
             // The file is being replaced or was deleted. Keep the current settings.
             LOG.debug("{} cannot be read: {}", file, e.toString());
         }
     }
 
-    private void reload(ConfigReload result) {
+    /// Answers `quorate reload`.
+    public ReloadRequests.Reply reload() {
+        String server = started.membership().standalone()
+                ? "The server"
+                : "Server " + started.membership().self();
+        try {
+            readChanges();
+            ConfigReload result = apply(Trait.RELOADABLE);
+            String report = String.join("\n  ", report(result));
+            reported = result;
+            return new ReloadRequests.Reply(true, server + " has reloaded " + file + ".\n  " + report);
+        } catch (InvalidConfigException e) {
+            logInvalid(e);
+            return new ReloadRequests.Reply(
+                    false, server + " has changed nothing, as " + file + " is invalid: " + e.getMessage());
+        } catch (IOException e) {
+            return new ReloadRequests.Reply(false, server + " has changed nothing, as it cannot read its file: " + e);
+        }
+    }
+
+    private boolean readChanges() throws IOException {
+        String before = last;
+        last = Files.readString(file, StandardCharsets.ISO_8859_1);
+        return !last.equals(before);
+    }
+
+    private ConfigReload apply(Trait taken) throws InvalidConfigException {
+        ConfigReload result =
+                ConfigReload.of(file, parse(start), entriesAfter(inEffect), parse(last), taken, System.getProperties());
+        if (taken == Trait.WATCHED) {
+            result = result.keepingUnwatched(inEffect == null ? started : inEffect.config());
+        }
         onReload.accept(result);
+        inEffect = result;
         LOG.info("Reloaded {}; changed since the start: {}", file, result.changed());
         result.warnings().forEach(LOG::warn);
+        if (!result.needReload().isEmpty()) {
+            LOG.warn("Changed in {}, effective after `quorate reload`: {}", file, result.needReload());
+        }
         if (!result.needRestart().isEmpty()) {
             LOG.warn("Changed in {}, effective after a restart: {}", file, result.needRestart());
         }
+        return result;
+    }
+
+    /// The values of keys that need a restart are left out: they may be passwords.
+    private List<String> report(ConfigReload result) throws InvalidConfigException {
+        SortedMap<String, String> before = entriesAfter(reported);
+        List<String> lines = new ArrayList<>();
+        ConfigReload.differences(before, result.entries())
+                .forEach((key, value) -> lines.add(
+                        "In effect: %s=%s, was %s".formatted(key, value, before.getOrDefault(key, "not set"))));
+        if (lines.isEmpty()) {
+            lines.add("No setting in effect has changed.");
+        }
+        int timeoutMillis =
+                (reported == null ? started : reported.config()).failover().leaderTimeoutMillis();
+        if (result.config().failover().leaderTimeoutMillis() < timeoutMillis
+                && !started.membership().standalone()) {
+            lines.add(
+                    "The lower leaderTimeoutMillis applies fully under the next leader: reload all servers, then move the leader with `quorate leader`.");
+        }
+        result.needRestart().forEach(key -> lines.add("Needs a restart: " + key));
+        result.warnings().forEach(warning -> lines.add("Warning: " + warning));
+        return lines;
+    }
+
+    private SortedMap<String, String> entriesAfter(@Nullable ConfigReload reload) throws InvalidConfigException {
+        return reload == null ? parse(start) : reload.entries();
+    }
+
+    private static SortedMap<String, String> parse(String text) throws InvalidConfigException {
+        return ConfigText.parse(text).resolveDataDirs().entries();
+    }
+
+    private void logInvalid(InvalidConfigException e) {
+        LOG.warn("{} has changed but is invalid, so the previous settings stay in effect: {}", file, e.getMessage());
     }
 }

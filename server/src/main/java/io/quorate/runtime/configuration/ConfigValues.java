@@ -23,6 +23,7 @@ final class ConfigValues {
     /// The expected value of a duration, for error messages.
     static final String MILLIS = "milliseconds, a whole number";
 
+    private static final String INVALID = " cannot be used: expected ";
     private static final int HEXADECIMAL = 16;
 
     private final Map<String, String> file;
@@ -205,7 +206,14 @@ final class ConfigValues {
 
     /// Builds the warning for an invalid value. As in ZooKeeper, a trailing comment is part of a property's value.
     static String invalidValue(String key, String value, String expected) {
-        return key + "=" + value + " cannot be used: expected " + expected + commentHint(value);
+        return key + "=" + value + INVALID + expected + commentHint(value);
+    }
+
+    /// Returns the part of a warning that {@link #invalidValue} has built; null for any other warning.
+    static @Nullable String invalidValueIn(String warning) {
+        int at = warning.indexOf(INVALID);
+        int end = warning.indexOf(". ", at);
+        return at < 0 ? null : warning.substring(0, end < 0 ? warning.length() : end);
     }
 
     private static String commentHint(String value) {

@@ -27,8 +27,10 @@ final class KnownKeys {
         VERBATIM,
         /// Its system property has no prefix `zookeeper.`.
         NO_PREFIX,
-        /// Takes effect without a restart. `docs/configuration.md` has the same list.
-        RELOADABLE
+        /// Takes effect with `quorate reload`.
+        RELOADABLE,
+        /// Also takes effect as soon as the file changes. Add no keys: operators prepare files for a later restart.
+        WATCHED
     }
 
     private static final Map<String, Set<Trait>> KEYS = new LinkedHashMap<>();
@@ -49,12 +51,11 @@ final class KnownKeys {
                 enforce.auth.schemes enableEagerACLCheck ensembleAuthName audit.enable audit.reads traceEndpoint
                 pathStats.enabled pathStats.initialDelay pathStats.delay pathStats.topPathMax
                 client.portUnification leaderServes linearizableReads watchHistoryBytes extensionOperations
-                memoryLimitBytes cnxTimeout electionPortBindRetry maxClientHoldMillis leaderTimeoutMillis
-                largeRequestThreshold multiRead.maxOps multiRead.maxResponseBytes request_throttle_stall_time
+                cnxTimeout electionPortBindRetry largeRequestThreshold request_throttle_stall_time
                 snapshotSizeFactor request_throttle_drop_stale request_stale_connection_check
                 request_stale_latency_check admin.enableServer admin.serverAddress admin.serverPort
-                admin.commandURL console.changes admin.portUnification admin.forceHttps admin.needClientAuth
-                admin.tokenPath hardened admin.snapshot.enabled admin.restore.enabled
+                admin.commandURL admin.portUnification admin.forceHttps admin.needClientAuth
+                admin.tokenPath hardened
                 admin.rateLimiterIntervalInMS metricsProvider.httpsPort metricsProvider.ssl.need.client.auth
                 metricsProvider.ssl.want.client.auth metricsProvider.ssl.enabledProtocols
                 metricsProvider.ssl.ciphersuites fips-mode X509AuthenticationProvider.superUser
@@ -65,10 +66,10 @@ final class KnownKeys {
                 ssl.crl ssl.ocsp ssl.clientAuth ssl.quorum.protocol ssl.quorum.enabledProtocols
                 ssl.quorum.ciphersuites ssl.quorum.hostnameVerification ssl.quorum.clientHostnameVerification
                 ssl.quorum.crl ssl.quorum.ocsp ssl.quorum.clientAuth serverCnxnFactory extendedTypesEnabled
-                emulate353TTLNodes enforceQuota""");
+                emulate353TTLNodes""");
         declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY), """
                 observerMasterPort dataDir dataLogDir clientPort clientPortAddress secureClientPort
-                secureClientPortAddress tickTime minSessionTimeout maxSessionTimeout clientPortListenBacklog
+                secureClientPortAddress tickTime clientPortListenBacklog
                 initLimit syncLimit connectToLearnerMasterLimit electionAlg peerType standaloneEnabled
                 reconfigEnabled quorumListenOnAllIPs sslQuorum portUnification quorum.auth.enableSasl
                 quorum.auth.serverRequireSasl quorum.auth.learnerRequireSasl multiAddress.enabled
@@ -78,13 +79,15 @@ final class KnownKeys {
                 metricsProvider.exportJvmInfo quorum.auth.learner.saslLoginContext
                 quorum.auth.server.saslLoginContext quorum.auth.kerberos.servicePrincipal""");
         declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.FILE_NAME), "dynamicConfigFile oraclePath");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.RELOADABLE), """
+        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.RELOADABLE, Trait.WATCHED), """
                 maxClientCnxns autopurge.snapRetainCount autopurge.purgeInterval""");
         declare(Set.of(Trait.IMPLEMENTED, Trait.NO_PREFIX), """
                 jute.maxbuffer jute.maxbuffer.extrasize readonlymode.enabled znode.container.checkIntervalMs
                 znode.container.maxPerMinute znode.container.maxNeverUsedIntervalMs""");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.NO_PREFIX, Trait.RELOADABLE), "fsync.warningthresholdms");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.RELOADABLE), """
+        declare(
+                Set.of(Trait.IMPLEMENTED, Trait.NO_PREFIX, Trait.RELOADABLE, Trait.WATCHED),
+                "fsync.warningthresholdms");
+        declare(Set.of(Trait.IMPLEMENTED, Trait.RELOADABLE, Trait.WATCHED), """
                 maxCnxns globalOutstandingLimit nio.sessionlessCnxnTimeout slowRequestMillis
                 certificateWarningDays backupWarningHours largeRequestMaxBytes request_throttle_max_requests
                 throttled_op_wait_time connection_throttle_tokens connection_throttle_fill_time
@@ -93,6 +96,10 @@ final class KnownKeys {
                 connection_throttle_weight_enabled connection_throttle_global_session_weight
                 connection_throttle_renew_session_weight connection_throttle_local_session_weight
                 4lw.commands.whitelist""");
+        declare(Set.of(Trait.IMPLEMENTED, Trait.RELOADABLE), """
+                enforceQuota memoryLimitBytes multiRead.maxOps multiRead.maxResponseBytes maxClientHoldMillis
+                leaderTimeoutMillis console.changes admin.snapshot.enabled admin.restore.enabled logLevel""");
+        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.RELOADABLE), "minSessionTimeout maxSessionTimeout");
         declare(Set.of(Trait.IMPLEMENTED, Trait.VERBATIM), "skipACL forceSync");
         declare(Set.of(Trait.WITHOUT_EFFECT), """
                 maxBatchSize flushDelay maxWriteQueuePollTime request_throttler.shutdownTimeout

@@ -6,13 +6,32 @@ import io.quorate.runtime.configuration.ServerConfig.PathReports;
 import io.quorate.runtime.configuration.ServerConfig.Pauses;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the keys of optional monitoring: JVM pauses, path statistics and traces.
+/// Reads the keys of optional monitoring: JVM pauses, path statistics, traces and log levels.
 record MonitoringSection(ConfigValues values) {
     Monitoring read() throws InvalidConfigException {
-        return new Monitoring(pauses(), pathReports(), traces(), AgeWarnings.read(values));
+        return new Monitoring(pauses(), pathReports(), traces(), AgeWarnings.read(values), logLevels());
+    }
+
+    /// A level without a name is not for the root logger, so that it never silences the audit log.
+    private Map<String, String> logLevels() {
+        String key = "logLevel";
+        String value = values.property(key, "");
+        Map<String, String> levels = new HashMap<>();
+        for (String part : ConfigValues.commaSeparated(value)) {
+            if (!part.matches("(?i)([\\w.]+:)?(ERROR|WARN|INFO|DEBUG|TRACE)")) {
+                String expected = "ERROR, WARN, INFO, DEBUG or TRACE, or a list such as WARN,io.quorate.election:DEBUG";
+                values.warn(ConfigValues.invalidValue(key, value, expected) + ". The key is ignored.");
+                return Map.of();
+            }
+            int colon = part.indexOf(':');
+            levels.put(colon < 0 ? "io.quorate" : part.substring(0, colon), part.substring(colon + 1));
+        }
+        return levels;
     }
 
     private @Nullable PathReports pathReports() throws InvalidConfigException {

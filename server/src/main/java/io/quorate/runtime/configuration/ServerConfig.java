@@ -319,11 +319,26 @@ public record ServerConfig(
     /// @param pauses null if the pause monitor is off
     /// @param pathReports null if hot paths are not logged
     /// @param traces the endpoint for traces of slow requests; null if tracing is off
+    /// @param logLevels by the name of the logger
     public record Monitoring(
             @Nullable Pauses pauses,
             @Nullable PathReports pathReports,
             @Nullable URI traces,
-            AgeWarnings warnings) {
+            AgeWarnings warnings,
+            Map<String, String> logLevels) {
+        public Monitoring {
+            logLevels = Map.copyOf(logLevels);
+        }
+
+        /// With the levels of the logging configuration.
+        public Monitoring(
+                @Nullable Pauses pauses,
+                @Nullable PathReports pathReports,
+                @Nullable URI traces,
+                AgeWarnings warnings) {
+            this(pauses, pathReports, traces, warnings, Map.of());
+        }
+
         /// With the default warnings.
         public Monitoring(@Nullable Pauses pauses, @Nullable PathReports pathReports, @Nullable URI traces) {
             this(pauses, pathReports, traces, AgeWarnings.DEFAULT);

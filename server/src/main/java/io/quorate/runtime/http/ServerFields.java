@@ -32,7 +32,7 @@ record ServerFields(ServerStats stats) {
                 .with("max_session_timeout", configured.maxSessionTimeoutMillis())
                 .with("server_id", configured.serverId())
                 .with("client_port_listen_backlog", configured.backlog())
-                .with(stats.changedSettings());
+                .with(stats.reloadableSettings());
     }
 
     Fields initialConfiguration() {

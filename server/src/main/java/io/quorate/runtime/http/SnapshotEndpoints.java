@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ public final class SnapshotEndpoints {
     private static final long RESERVE_BYTES = 64L << 20;
 
     private final ServerConfig config;
+    private final Supplier<ServerConfig.SnapshotCommands> allowed;
     private final SnapshotThread snapshots;
     private final SnapshotRestorer restorer;
     private final EnsembleRestore ensemble;
@@ -46,6 +48,7 @@ public final class SnapshotEndpoints {
     public SnapshotEndpoints(
             ServerConfig config, LiveServerStats stats, SnapshotThread snapshots, SnapshotRestorer restorer) {
         this.config = config;
+        this.allowed = () -> stats.config().admin().snapshots();
         this.snapshots = snapshots;
         this.restorer = restorer;
         this.ensemble = new EnsembleRestore(config.membership().self(), stats, restorer);
@@ -95,7 +98,7 @@ public final class SnapshotEndpoints {
     // ---- snapshot
 
     WebResponse snapshot(WebRequest request, Tree tree) throws CommandRejectedException, InterruptedException {
-        checkSettings(config.admin().snapshots().mayTake(), "admin.snapshot.enabled");
+        checkSettings(allowed.get().mayTake(), "admin.snapshot.enabled");
         checkRateLimit(snapshotRateLimit, Metric.SNAPSHOT_RATE_LIMITED_COUNT);
         checkFreeSpace(tree);
         SnapshotExport export;
@@ -133,7 +136,7 @@ public final class SnapshotEndpoints {
     // ---- restore
 
     WebResponse restore(WebRequest request) throws CommandRejectedException, InterruptedException {
-        checkSettings(config.admin().snapshots().mayRestore(), "admin.restore.enabled");
+        checkSettings(allowed.get().mayRestore(), "admin.restore.enabled");
         boolean forced = request.parameters().getOrDefault("force", "false").equalsIgnoreCase("true");
         checkRateLimit(restoreRateLimit, Metric.RESTORE_RATE_LIMITED_COUNT);
         long began = System.nanoTime();

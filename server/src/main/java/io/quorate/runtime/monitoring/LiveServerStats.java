@@ -47,7 +47,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -124,10 +123,7 @@ public final class LiveServerStats implements ServerStats {
     }
 
     public void onReload(ConfigReload reload) {
-        SortedMap<String, String> changed = new TreeMap<>(reload.changed());
-        // configured() already reports this key.
-        changed.remove("maxClientCnxns");
-        changedSettings = changed;
+        changedSettings = reload.changed();
         config = reload.config();
     }
 
@@ -350,8 +346,8 @@ public final class LiveServerStats implements ServerStats {
     }
 
     @Override
-    public SortedMap<String, String> changedSettings() {
-        return changedSettings;
+    public SortedMap<String, String> reloadableSettings() {
+        return ConfigReload.shown(config, changedSettings);
     }
 
     @Override

@@ -72,19 +72,19 @@ public final class Peers {
     /// @param recentEvents records lost and restored connections to other servers
     /// @param appliedTree this server's tree, for any thread
     public Peers(
-            ServerConfig config,
+            Supplier<ServerConfig> inEffect,
             SocketLoops loops,
             Inbox inbox,
             LogScanner scanner,
             RecentEvents recentEvents,
             Supplier<Tree> appliedTree,
             LoginListener logins) {
+        ServerConfig config = inEffect.get();
         this.scanner = scanner;
         this.membership = config.membership();
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
         TtlForms forms = config.znodes().ttlForms();
-        GuardSettings guards = ConfiguredGuards.of(config);
         security = security(config, logins);
         own = ownAddresses(membership.own());
         election = new ElectionPort(
@@ -113,11 +113,12 @@ public final class Peers {
                         timing.betweenDialsMillis()),
                 security,
                 inbox,
-                zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(guards)));
+                zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(inEffect.get())));
     }
 
     /// A voter tries to load any tree, as the quorum may need it.
-    private long capacityBytes(GuardSettings guards) {
+    private long capacityBytes(ServerConfig config) {
+        GuardSettings guards = ConfiguredGuards.of(config);
         return configurations.current().isObserver(membership.self()) ? guards.observerCapacityBytes() : Long.MAX_VALUE;
     }
 

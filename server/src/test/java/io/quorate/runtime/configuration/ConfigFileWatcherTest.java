@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,9 +20,11 @@ final class ConfigFileWatcherTest {
     private ConfigFileWatcher file;
 
     @BeforeEach
-    void start() throws IOException {
-        write("");
-        file = new ConfigFileWatcher(directory.resolve("zoo.cfg"), revisions::add);
+    void start() throws Exception {
+        Properties embedded = new Properties();
+        embedded.setProperty("zookeeper.admin.restore.enabled", "false");
+        ServerConfig config = TestConfigs.read(directory, "clientPort=0\n", embedded);
+        file = new ConfigFileWatcher(directory.resolve("zoo.cfg"), config, revisions::add);
     }
 
     private void write(String lines) throws IOException {
@@ -52,5 +55,22 @@ final class ConfigFileWatcherTest {
         write("slowRequestMillis=7\n");
         file.poll();
         assertThat(revisions).hasSize(1);
+    }
+
+    @Test
+    void onlyWatchedKeysChangeWithoutARequest() throws IOException {
+        write("maxCnxns=7\nenforceQuota=true\n");
+        file.poll();
+        assertThat(revisions.getLast().changed()).containsOnlyKeys("maxCnxns");
+        assertThat(revisions.getLast().config().admin().snapshots().mayRestore())
+                .isFalse();
+        assertThat(file.reload().text()).contains("In effect: enforceQuota=true", "In effect: maxCnxns=7");
+        assertThat(file.reload().text()).endsWith("No setting in effect has changed.");
+
+        write("");
+        file.poll();
+        assertThat(revisions.getLast().config().znodes().writes().enforceQuota())
+                .isTrue();
+        assertThat(revisions.getLast().needReload()).containsExactly("enforceQuota");
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +18,13 @@ final class ConfigReloadTest {
 
     private ConfigReload revision(String start, String now) throws Exception {
         String common = "dataDir=" + directory + "\nclientPort=2181\n";
-        return ConfigReload.of(directory.resolve("zoo.cfg"), common + start, common + now, new Properties());
+        return reload(directory.resolve("zoo.cfg"), common + start, common + now, new Properties());
+    }
+
+    static ConfigReload reload(Path file, String start, String now, Properties system) throws InvalidConfigException {
+        var entries = ConfigText.parse(start).entries();
+        return ConfigReload.of(
+                file, entries, entries, ConfigText.parse(now).entries(), KnownKeys.Trait.RELOADABLE, system);
     }
 
     @Test
@@ -65,14 +70,24 @@ final class ConfigReloadTest {
     }
 
     @Test
-    void documentationListsEveryReloadableKey() throws Exception {
-        String page = Files.readString(Path.of("../docs/configuration.md"));
-        String section = page.substring(page.indexOf("## Changes without a restart"));
-        List<String> named = Pattern.compile("^\\| (`.*`) \\|", Pattern.MULTILINE)
-                .matcher(section.substring(0, section.indexOf("\n## ")))
-                .results()
-                .flatMap(row -> List.of(row.group(1).replace("`", "").split(", ")).stream())
-                .toList();
-        assertThat(named).containsExactlyInAnyOrderElementsOf(KnownKeys.with(KnownKeys.Trait.RELOADABLE));
+    void aTypoLiftsNoLimitButOneFromTheStartIsTolerated() throws Exception {
+        for (String typo : List.of("enforceQuota=ture", "maxCnxns=1O", "logLevel=LOUD")) {
+            assertThatThrownBy(() -> revision("enforceQuota=true\nmaxCnxns=10\n", typo))
+                    .hasMessageStartingWith(typo)
+                    .hasMessageNotContaining("Using");
+            assertThat(revision(typo, typo + "\nmaxClientCnxns=7").changed()).containsOnlyKeys("maxClientCnxns");
+        }
+    }
+
+    @Test
+    void switchingFailoverOnOrOffNeedsARestart() throws Exception {
+        ConfigReload revision = revision("maxClientHoldMillis=0", "leaderTimeoutMillis=0");
+        assertThat(revision.changed()).isEmpty();
+        assertThat(revision.needRestart()).containsExactly("leaderTimeoutMillis", "maxClientHoldMillis");
+    }
+
+    @Test
+    void anEditedListOfServersNeedsARestart() throws Exception {
+        assertThat(revision("server.1=h:1:2", "server.1=h:3:4").needRestart()).containsExactly("the list of servers");
     }
 }

@@ -74,6 +74,20 @@ final class KeyReferenceTest {
         page.verify();
     }
 
+    @Test
+    void pageMarksTheKeysThatNeedNoRestart() throws IOException {
+        for (List<String> row : new ReferencePage("keys.md").rows("key")) {
+            for (String key : ReferencePage.names(row.getFirst())) {
+                assertThat(row.getLast().contains("↻"))
+                        .as(key)
+                        .isEqualTo(KnownKeys.is(KnownKeys.Trait.RELOADABLE, key));
+                assertThat(row.getLast().contains("↻ auto"))
+                        .as(key)
+                        .isEqualTo(KnownKeys.is(KnownKeys.Trait.WATCHED, key));
+            }
+        }
+    }
+
     /// Checks each default that is a value in backticks: setting the key to it must equal omitting the key.
     @Test
     void documentedDefaultsAreTheRealOnes() throws IOException {

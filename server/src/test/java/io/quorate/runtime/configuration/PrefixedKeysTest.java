@@ -207,7 +207,7 @@ final class PrefixedKeysTest {
 
     @Test
     void aChangeOfTheFileIsNoticed() throws Exception {
-        ConfigReload revision = ConfigReload.of(
+        ConfigReload revision = ConfigReloadTest.reload(
                 directory.resolve("zoo.cfg"),
                 text("zookeeper.maxCnxns=5\n"),
                 text("zookeeper.maxCnxns=7\nzookeeper.hardened=true\nzookeeper.snapCount=7\n"),

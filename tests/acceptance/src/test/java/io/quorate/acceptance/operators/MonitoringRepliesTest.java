@@ -46,6 +46,9 @@ final class MonitoringRepliesTest extends OnTestbed {
     private static final Pattern NOT_COMPARED =
             Pattern.compile("_(per_namespace|learner_handler_qp_(size|time_ms))\\b");
 
+    private static final Pattern ADDED_SETTINGS = Pattern.compile("^/?conf\\w* has also \\.?"
+            + "(enforceQuota|memoryLimitBytes|console.changes|maxClientHoldMillis|leaderTimeoutMillis)[=:]");
+
     private static final List<String> WORDS = List.of(
             "conf",
             "cons",
@@ -240,7 +243,7 @@ final class MonitoringRepliesTest extends OnTestbed {
                 note(word, ReplyFormat.ofText(apache.ask(word)), ReplyFormat.ofText(quorate.ask(word)), differences);
             }
             differences.removeAll(INTENDED);
-            differences.removeIf(NOT_COMPARED.asPredicate());
+            differences.removeIf(NOT_COMPARED.asPredicate().or(ADDED_SETTINGS.asPredicate()));
             assertThat(differences).isEmpty();
         }
     }

@@ -15,6 +15,7 @@ import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
@@ -238,8 +239,16 @@ final class PackagesTest extends OnTestbed {
         Files.writeString(
                 home.resolve("conf/zoo.cfg"),
                 "clientPort=" + port + "\ndataDir=" + home.resolve("data") + "\nadmin.enableServer=false\n");
-        assertThat(testbed.start(service).awaitServing(port).stop())
-                .isIn(0, Integer.parseInt(setting(unit, "SuccessExitStatus")));
+        var server = testbed.start(service).awaitServing(port);
+        Files.writeString(home.resolve("conf/zoo.cfg"), "enforceQuota=true\n", StandardOpenOption.APPEND);
+        String reload = start.replace(setting(unit, "ExecStart"), setting(unit, "ExecReload"));
+        assertThat(Flavor.withTestJvmFlags(Command.of("bash", "-c", reload))
+                        .in(testbed.directory())
+                        .run()
+                        .exitCode())
+                .isZero();
+        server.awaitOutput("changed since the start: {enforceQuota=true}");
+        assertThat(server.stop()).isIn(0, Integer.parseInt(setting(unit, "SuccessExitStatus")));
     }
 
     @Test

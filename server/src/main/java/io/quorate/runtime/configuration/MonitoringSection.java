@@ -24,7 +24,7 @@ record MonitoringSection(ConfigValues values) {
         Map<String, String> levels = new HashMap<>();
         for (String part : ConfigValues.commaSeparated(value)) {
             if (!part.matches("(?i)([\\w.]+:)?(ERROR|WARN|INFO|DEBUG|TRACE)")) {
-                String expected = "ERROR, WARN, INFO, DEBUG or TRACE, or a list such as WARN,io.quorate.election:DEBUG";
+                String expected = "ERROR, WARN, INFO, DEBUG or TRACE, or a list such as WARN,io.quorate.election:INFO";
                 values.warn(ConfigValues.invalidValue(key, value, expected) + ". The key is ignored.");
                 return Map.of();
             }

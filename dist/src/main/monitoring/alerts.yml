@@ -267,6 +267,17 @@ groups:
             Check the disk, and replace it if this happens again.
           runbook: docs/troubleshooting.md#damaged-files
 
+      - alert: QuorateCounterHigh
+        expr: max by (job, ensemble) (condition_active{key="counter_high"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A counter of a znode in {{ or $labels.ensemble $labels.job }} has passed half of its range"
+          description: >-
+            At the limit, sequence numbers repeat and versions turn negative. /health names the znode; plan to replace it.
+          runbook: docs/troubleshooting.md#a-counter-is-running-out
+
       - alert: QuorateBackupOld
         expr: max by (job, ensemble) (condition_active{key="backup_old"}) == 1
         for: 30m

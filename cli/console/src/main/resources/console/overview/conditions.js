@@ -11,6 +11,7 @@ const SEVERITIES = ['critical', 'warning', 'note'];
 /// Every server reports these, with numbers that may differ for a moment. Some of their sentences are about one server.
 const OF_ENSEMBLE = new Set([
   'no_spare_voter', 'voter_missing', 'server_lagging', 'rejoining', 'rejoining_without_quorum', 'heap_low', 'heap_full', 'backup_old',
+  'counter_high',
 ]);
 
 const isShared = (one) => OF_ENSEMBLE.has(one.kind) && !/this server/i.test(one.templates.sentence.text);

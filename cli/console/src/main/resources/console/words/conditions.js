@@ -8,6 +8,14 @@ export const CONDITIONS = {
   '%s minutes': '%s 分钟',
   'a moment': '片刻',
 
+  'A 32-bit counter of a znode has reached %s of its range.': '有 znode 的 32 位计数器已用到上限的 %s。',
+  'Replace the znode while its clients are stopped. At the limit, sequence numbers repeat and versions turn negative.':
+    '停止相关客户端后重建该 znode。到达上限后，顺序编号会重复，版本号会变为负数。',
+  'The sequence counter of %s is %s.': '%s 的顺序计数器为 %s。',
+  'The version of %s is %s.': '%s 的版本号为 %s。',
+  'The ACL version of %s is %s.': '%s 的 ACL 版本号为 %s。',
+  '%s Also high: %s.': '%s同样偏高的还有：%s。',
+
   'The last backup was taken %s ago.': '最近一次备份是在 %s前。',
   'Check the job that takes the backups. If you take them less often, raise backupWarningHours; 0 turns this off.':
     '检查备份任务。如果备份间隔本来就更长，请调大 backupWarningHours；设为 0 可关闭此警告。',

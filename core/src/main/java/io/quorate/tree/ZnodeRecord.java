@@ -263,6 +263,10 @@ final class ZnodeRecord {
         return intOrZero(bytes, endOfName(bytes), VERSION);
     }
 
+    static int aversion(byte[] bytes) {
+        return intOrZero(bytes, endOfName(bytes), AVERSION);
+    }
+
     static int cversion(byte[] bytes) {
         return intOrZero(bytes, endOfName(bytes), CVERSION);
     }

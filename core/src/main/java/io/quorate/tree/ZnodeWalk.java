@@ -101,7 +101,16 @@ final class ZnodeWalk implements Iterator<ZnodeView>, ZnodeView {
 
     @Override
     public StoredStat stat() {
-        return ZnodeRecord.stat(Znode.recordOf(Objects.requireNonNull(current)));
+        return ZnodeRecord.stat(record());
+    }
+
+    byte[] record() {
+        return Znode.recordOf(Objects.requireNonNull(current));
+    }
+
+    /// Empty for the root.
+    String path() {
+        return new String(path, 0, pathBytes, StandardCharsets.UTF_8);
     }
 
     @Override
@@ -116,8 +125,7 @@ final class ZnodeWalk implements Iterator<ZnodeView>, ZnodeView {
     }
 
     private ZnodeImage image() {
-        String text = new String(path, 0, pathBytes, StandardCharsets.UTF_8);
-        return new ZnodeImage(text, current().data(), acl(), stat());
+        return new ZnodeImage(path(), current().data(), acl(), stat());
     }
 
     /// Whether both have equal images in the same order.

@@ -31,6 +31,7 @@ public enum ConditionKind {
     DAMAGED_FILE(WARNING, 0, 0),
     SLOW_FLUSHES(WARNING, 0, 30),
     CERTIFICATE_EXPIRING(WARNING, 0, 0),
+    COUNTER_HIGH(WARNING, 0, 0),
     BACKUP_OLD(WARNING, 0, 0),
     DAMAGE_HEALED(NOTE, 0, 0),
     CLIENT_LOAD(NOTE, 3, 30),
@@ -69,7 +70,7 @@ public enum ConditionKind {
     /// The four-letter words that show the same sort of thing as the detail: znodes, clients or files.
     public List<String> wordsWithDetail() {
         return switch (this) {
-            case HEAP_FULL, HEAP_LOW -> List.of("hotp", "dump", "wchc", "wchp");
+            case HEAP_FULL, HEAP_LOW, COUNTER_HIGH -> List.of("hotp", "dump", "wchc", "wchp");
             case CLIENT_LOAD, CLIENT_WATCHES, CLIENT_EPHEMERALS -> List.of("cons", "load");
             default -> List.of("conf");
         };

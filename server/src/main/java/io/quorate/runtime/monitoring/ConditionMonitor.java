@@ -5,6 +5,7 @@ import io.quorate.admin.conditions.CertificateCheck;
 import io.quorate.admin.conditions.ClientCheck;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionCheck;
+import io.quorate.admin.conditions.CounterCheck;
 import io.quorate.admin.conditions.DigestMismatchCheck;
 import io.quorate.admin.conditions.DiskCheck;
 import io.quorate.admin.conditions.EnsembleCheck;
@@ -61,6 +62,7 @@ public final class ConditionMonitor {
                 new RejoiningCheck(() -> stats.status().rejoining()),
                 new LostWritesCheck(lostWrites),
                 new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
+                new CounterCheck(stats::appliedTree),
                 new DiskCheck(stats.diskCondition(), InstantSource.system()),
                 new CertificateCheck(
                         stats.certificates()::expiries,
